@@ -52,13 +52,16 @@ export interface ReleaseInput extends HelmSetOptionValues {
   /** Objects in other files, such as ConfigMaps and Secrets, from which the file may take values. */
   readonly valuesSources?: readonly ValuesSource[] | undefined
 
-  // A scan of a folder sets one of the next two fields. Which one depends on where the values are.
+  // If `lint` has found the release by scanning a folder, the scan sets one of the next two fields.
 
-  /** The values are spread over several files, and the scan has merged them. Nothing is left to import. */
+  /**
+   * The release with its values, which the scan has merged from several files. The input file is then not
+   * imported again.
+   */
   readonly finishedImport?: ImportedRelease | undefined
   /**
-   * The values are in one file, which is imported as usual. Only the name, namespace, chart version and
-   * installer are taken from this field, because the scan may have found them in other files.
+   * The name, namespace, chart version and installer, which the scan may have found anywhere in the folder.
+   * The values still come from the input file.
    */
   readonly identityFromFolder?: ImportedRelease | undefined
 }
@@ -81,9 +84,12 @@ export interface LoadedRelease {
   readonly referencedFiles: readonly NamedFile[]
   readonly importResult: ImportResult
   /**
-   * Returns the text of the input file with `values` in place of its current values. Returns null if that
-   * would add a secret to the file, such as a password from a Secret that the file refers to. Only for a
-   * single input file.
+   * Returns the text of the input file with `values` in place of its current values. Only for a single input
+   * file. There are two special results:
+   * - If we cannot find the place of the values in the file, the text has only the values. `isWholeFile` is
+   *   then false.
+   * - The result is null if the file would gain a secret, such as a password from a Secret that the file
+   *   refers to.
    */
   readonly rewriteValuesInFile: (
     imported: ImportedRelease,
@@ -117,11 +123,11 @@ export async function loadRelease(
   const chartOption = input.chart === undefined ? null : await loadChartOption(io, input.chart)
   await warnIfVersionUnverified(io, input.chart)
   const hasChartOption = chartOption !== null
-  // If the option is a path, `userChart` is the requested chart again, with the details of its package.
-  const { chart: requestedChart, userChart } = chartOption ?? {}
+  // The user has a chart of their own if `--chart` is a path instead of a version.
+  const userChart = chartOption?.userChart
 
   // 2. Import the values.
-  const importOptions = buildImportOptions(input, requestedChart)
+  const importOptions = buildImportOptions(input, chartOption?.chart)
   const { vclusterFiles, wrapperValues, insertIntoWrapperValues, importResult, referencedFiles } =
     await importValues(io, {
       files: await readInputFiles(io, input),
@@ -137,10 +143,11 @@ export async function loadRelease(
   // Register the secrets in the values, so that they are hidden in the output.
   if (importResult.ok) io.secrets?.addInput(importResult.values)
 
-  // 3. Choose the chart. Without `--chart`, the files decide.
-  let chart = requestedChart ?? (await loadChartForFiles(io, input, vclusterFiles, importResult))
-  // To render, a wrapper chart also needs the values outside the vCluster part.
-  if (userChart) chart = userChart.withWrapperValues(wrapperValues)
+  // 3. Choose the chart. The user's own chart may be a wrapper chart, which also needs the values outside the
+  //    vCluster part. Without `--chart`, the files decide.
+  const chart = userChart
+    ? userChart.withWrapperValues(wrapperValues)
+    : (chartOption?.chart ?? (await loadChartForFiles(io, input, vclusterFiles, importResult)))
 
   return {
     inputFiles: vclusterFiles,
@@ -242,8 +249,7 @@ function createFileRewriter(
 ): LoadedRelease['rewriteValuesInFile'] {
   return async (importedRelease, values) => {
     const replacement = await writeValuesBackOrExtract(text, importedRelease, values, importOptions)
-    // If the place of the values was not found, the result has only the values. It is never written over the
-    // file, so it may contain secrets.
+    // A text with only the values is never written over the file, so it may contain secrets.
     if (!replacement.isWholeFile) return replacement
     const changedFile = { name, before: text, after: replacement.text }
     return addsSecretToCommittableFile(changedFile, listSecrets(values)) ? null : replacement

@@ -39,7 +39,7 @@ export interface WrittenUpgrades {
    * `manualInstructions`.
    */
   readonly files: readonly ChangedFile[]
-  /** The changes to make by hand, because no edit could be verified to give the desired result. */
+  /** The changes to make by hand to reach the last required upgrade. Empty if the patches are enough. */
   readonly manualInstructions: readonly string[]
   /** Tells the plan how the user applies each upgrade: with `git apply`, or by following instructions. */
   readonly patchesByUpgradeId: ReadonlyMap<string, HowToApplyUpgrade>
@@ -47,12 +47,12 @@ export interface WrittenUpgrades {
 
 type Upgrade = Plan['upgrades'][number]
 
+/** The user's files, and the change to make in them. */
 type WriteRequest = ClusterSource & { readonly planInput: PlanInput }
 
 interface WriteOptions {
   /**
-   * Whether the user could extend the change to the relatives: the other virtual clusters that share a file
-   * with this one.
+   * Whether the user could extend the change to the other virtual clusters that share a file with this one.
    */
   readonly canIncludeRelatives: boolean
 }
@@ -68,11 +68,11 @@ interface WriteContext extends WriteOptions {
 interface WriteProgress {
   /** All of the user's files, with the patches so far applied. */
   patchedFiles: readonly NamedFile[]
-  /** The instructions for the required upgrades that must be made by hand. Empty if there are none. */
+  /** The instructions for the latest required upgrade that is made by hand. Empty if there is none. */
   manualInstructions: readonly string[]
   readonly patches: DownloadablePatch[]
   /** Each file that the required upgrades have changed, with its original and its newest text. */
-  readonly requiredChangeByFileName: Map<string, ChangedFile>
+  readonly changedFilesByName: Map<string, ChangedFile>
   readonly howToApplyByUpgradeId: Map<string, HowToApplyUpgrade>
 }
 
@@ -91,7 +91,7 @@ export async function writeUpgrades(
     patchedFiles: request.files,
     manualInstructions: [],
     patches: [],
-    requiredChangeByFileName: new Map(),
+    changedFilesByName: new Map(),
     howToApplyByUpgradeId: new Map(),
   }
   let needsManualEdits = false
@@ -105,8 +105,8 @@ export async function writeUpgrades(
     else await addPatch(progress, upgrade, draft, context)
   }
 
-  const { howToApplyByUpgradeId, patches, manualInstructions, requiredChangeByFileName } = progress
-  const files = manualInstructions.length > 0 ? [] : [...requiredChangeByFileName.values()]
+  const { howToApplyByUpgradeId, patches, manualInstructions, changedFilesByName } = progress
+  const files = manualInstructions.length > 0 ? [] : [...changedFilesByName.values()]
   return { patchesByUpgradeId: howToApplyByUpgradeId, patches, manualInstructions, files }
 }
 
@@ -118,8 +118,7 @@ async function addManualInstructions(
 ): Promise<void> {
   const instructions = await listUpgradeInstructions(draft)
   if (context.canIncludeRelatives && isBlockedBySharedFile(draft)) {
-    // "The others" are the relatives. "Apply" is a step of the wizard, and its choice "All" includes the
-    // relatives.
+    // The edit would also change other virtual clusters. The page has a choice that allows this.
     instructions.push(t`To change the others too, choose All at the top of Apply.`)
   }
   progress.howToApplyByUpgradeId.set(upgrade.id, describeManualEdit(instructions))
@@ -151,7 +150,7 @@ async function addPatch(
     otherChangedReleases.length > 0 ? describeOtherChangedReleases(otherChangedReleases) : undefined
   progress.howToApplyByUpgradeId.set(upgrade.id, { ...howToApply, warning, isCommentOnly })
   progress.patches.push(patch)
-  if (!upgrade.isOptional) accumulateChanges(progress.requiredChangeByFileName, changedFiles)
+  if (!upgrade.isOptional) accumulateChanges(progress.changedFilesByName, changedFiles)
   progress.patchedFiles = draft.allFilesAfter
 }
 
@@ -162,6 +161,7 @@ function createPatch(
   { request, clusterPlans, upgrades }: WriteContext,
 ): PatchWithUsage {
   const nameSuffix = upgrades.length > 1 ? formatPatchNameSuffix(patchNumber, upgrade.targetVersionLabel) : ''
+  // A Git patch does not fit a file that the user has pasted, because its name and line ends are unknown.
   if (request.isPasted) return createPastedFileReplacement(changedFiles, nameSuffix)
   const namePrefix = clusterPlans.length > 1 ? 'vclusters' : request.planInput.config.release.name
   return createGitPatch(changedFiles, `${namePrefix}${nameSuffix}`, request.files)
@@ -169,11 +169,11 @@ function createPatch(
 
 /** Records the newest text of each changed file, and keeps the text that it had before its first change. */
 function accumulateChanges(
-  changeByFileName: Map<string, ChangedFile>,
+  changedFilesByName: Map<string, ChangedFile>,
   changedFiles: readonly ChangedFile[],
 ): void {
   for (const file of changedFiles) {
-    const originalText = changeByFileName.get(file.name)?.before ?? file.before
-    changeByFileName.set(file.name, { ...file, before: originalText })
+    const originalText = changedFilesByName.get(file.name)?.before ?? file.before
+    changedFilesByName.set(file.name, { ...file, before: originalText })
   }
 }

@@ -9,9 +9,9 @@ import {
   type Definition,
   findModuleSource,
   followReferences,
-  hasEmptyDefault,
   listDefinitions,
 } from './terraform-definitions.ts'
+import { listIgnoredVarFileDefinitions } from './terraform-var-files.ts'
 
 // We cannot fully evaluate Terraform. This file collects everything on which the unevaluated parts of a
 // release depend into one text, its fingerprint. If the fingerprint differs between two versions of a
@@ -21,7 +21,9 @@ import {
 // the `module` block that calls the module: the "direct call". The direct call may itself be in a module. The
 // calls further up are "outer calls", which we do not evaluate.
 //
-// A "definition" is a variable, local value or block, under a name such as `var.size` or `module.team`.
+// A "definition" is a variable, local value or block, under a name such as `var.size` or `module.team`. To
+// "follow the references" of a text means to find such names in it, look up their definitions, find the names
+// in those definitions, and so on.
 
 type TextsByFilePath = ReadonlyMap<string, string>
 
@@ -51,10 +53,10 @@ interface PartlyEvaluatedCode {
   /** The arguments of the direct call. */
   readonly moduleArguments: JsonObject
   /**
-   * The texts whose values we do not know, such as `${data.x.y}`. The name of a definition counts as an
-   * expression that refers to that definition.
+   * The things whose values we do not know. Each is a text whose references we can follow: an expression such
+   * as `${data.x.y}`, or just a name such as `module.team`.
    */
-  readonly unevaluatedExpressions: readonly string[]
+  readonly unknowns: readonly string[]
   readonly loopItems: LoopItems
   /** The block has a loop whose items we cannot list. */
   readonly hasUnknownLoop: boolean
@@ -88,7 +90,7 @@ export function fingerprintTerraformRelease(
     callerFolder: getFolderPath(outermostSpan.filePath),
     blockTexts: [readSpan(terraform, span), readSpan(terraform, outermostSpan)],
     moduleArguments,
-    unevaluatedExpressions,
+    unknowns: unevaluatedExpressions,
     loopItems: [blockLoopItem, callLoopItem],
     hasUnknownLoop: loopState === 'unknown',
   })
@@ -96,8 +98,8 @@ export function fingerprintTerraformRelease(
 
 /**
  * Returns the fingerprint of some loops in a file. It is for loops whose items we do not list.
- * @param loopNames the names of the loops' definitions. Such a name is our own: `loop.module.team` stands for
- *   the `for_each` or `count` of the block `module.team`.
+ * @param loopNames the names of the loops. We treat each loop as a definition of its own. For example,
+ *   `loop.module.team` names the `for_each` or `count` of the block `module.team`.
  */
 export function fingerprintTerraformLoops(
   terraform: TerraformIndex,
@@ -109,7 +111,7 @@ export function fingerprintTerraformLoops(
     callerFolder: getFolderPath(filePath),
     blockTexts: [],
     moduleArguments: {},
-    unevaluatedExpressions: loopNames,
+    unknowns: loopNames,
     loopItems: noLoopItems,
     hasUnknownLoop: false,
   })
@@ -125,27 +127,25 @@ interface ModuleScope {
 }
 
 /**
- * Builds a fingerprint from the unevaluated expressions, all definitions that they depend on, and three more
- * inputs that can change a release without our seeing it:
+ * Builds a fingerprint from the unknowns, all definitions that they depend on, and three more inputs that can
+ * change a release without our seeing it:
  * - the keys of the current loop items
- * - variables from a `.tfvars` file that we have not evaluated
+ * - values in a file such as `prod.tfvars`, which our evaluation has ignored
  * - files in JSON syntax, which we do not read
  */
 function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode): string {
   const scope = findModuleScope(terraform, code)
-  const expressions = listAllUnevaluatedExpressions(terraform, code, scope.outerCallNames)
+  const unknowns = listAllUnknowns(terraform, code, scope.outerCallNames)
   const otherInputs = [
     listInstanceKeys(code.loopItems),
-    listUnevaluatedTfvarsDefinitions(terraform, code, scope),
+    listIgnoredVarFileDefinitions(terraform, listUsedNames(code, scope), code.callerFolder),
     listJsonSyntaxFiles(terraform, scope.folders),
   ]
-  const isFullyEvaluated = expressions.length === 0 && otherInputs.every((list) => list.length === 0)
+  const isFullyEvaluated = unknowns.length === 0 && otherInputs.every((list) => list.length === 0)
   if (isFullyEvaluated) return ''
 
-  // Following references means: finding the names in some texts, looking up their definitions, finding the
-  // names in those definitions, and so on. The result has the JSON text of each definition by name.
-  const dependencies = followReferences(expressions, (name) => lookUpAnywhere(name, code, scope))
-  return [...dependencies.values(), JSON.stringify(otherInputs)].join('\n')
+  const jsonTextsByName = followReferences(unknowns, (name) => getSourcesOfValue(name, code, scope))
+  return [...jsonTextsByName.values(), JSON.stringify(otherInputs)].join('\n')
 }
 
 function findModuleScope(terraform: TerraformIndex, code: PartlyEvaluatedCode): ModuleScope {
@@ -179,17 +179,17 @@ function findOuterCalls({ moduleCalls }: TerraformIndex, moduleFolder: string) {
   return { names, folders }
 }
 
-/** Lists the expressions whose values we do not know, including the names of the outer calls. */
-function listAllUnevaluatedExpressions(
+/** Completes the unknowns of the code. The outer calls are unknowns too, because we do not evaluate them. */
+function listAllUnknowns(
   terraform: TerraformIndex,
   code: PartlyEvaluatedCode,
   outerCallNames: readonly string[],
 ): readonly string[] {
-  const expressions = [...code.unevaluatedExpressions, ...outerCallNames]
-  // If we cannot list the items of a loop, the current item is unevaluated too.
-  if (code.hasUnknownLoop) expressions.push('each.value')
+  const unknowns = [...code.unknowns, ...outerCallNames]
+  // If we cannot list the items of a loop, we do not know the current item either.
+  if (code.hasUnknownLoop) unknowns.push('each.value')
   // A values file is left out, because it is compared by its values.
-  return expressions.filter((expression) => !readsExistingValuesFile(terraform, expression, code.filePath))
+  return unknowns.filter((text) => !readsExistingValuesFile(terraform, text, code.filePath))
 }
 
 /** Matches `${file("${path.module}/values.yaml")}`. */
@@ -216,49 +216,13 @@ function listInstanceKeys(loopItems: readonly Json[]): readonly Json[] {
 }
 
 /**
- * Matches `prod.tfvars`, which needs `-var-file`, but not `terraform.tfvars` or `prod.auto.tfvars`, which
- * Terraform reads by itself.
- */
-const explicitVarFilePattern = /(?<!\bterraform|\.auto)\.tfvars$/
-
-/**
- * Lists the variables that the release uses and that a file such as `prod.tfvars` sets, unless we have
- * evaluated the release with that value.
- */
-function listUnevaluatedTfvarsDefinitions(
-  terraform: TerraformIndex,
-  code: PartlyEvaluatedCode,
-  scope: ModuleScope,
-): readonly Definition[] {
-  return listUsedNames(code, scope)
-    .flatMap((name) => terraform.definitionsByName.get(name) ?? [])
-    .filter((definition) => explicitVarFilePattern.test(definition.path))
-    .filter((definition) => !isEvaluatedDefinition(terraform, definition, code.callerFolder))
-}
-
-/**
  * Lists all names that the release uses, directly or indirectly. The evaluated parts count too, because a
  * `.tfvars` file can override a default with which we have evaluated them.
  */
 function listUsedNames(code: PartlyEvaluatedCode, scope: ModuleScope): readonly string[] {
-  const allTexts = [...code.blockTexts, ...scope.outerCallNames, ...code.unevaluatedExpressions]
-  return [...followReferences(allTexts, scope.lookUpInFiles).keys()]
-}
-
-/**
- * Checks whether we have evaluated a variable with the value from a `.tfvars` file. We do that only if
- * nothing else can give the variable a value. The file must be the only `.tfvars` file in `folder`, and the
- * variable must have no default or an empty one.
- */
-function isEvaluatedDefinition(
-  { tfvarsPathsByFolder, definitionsByName }: TerraformIndex,
-  { path, name }: Definition,
-  folder: string,
-): boolean {
-  const tfvarsPaths = tfvarsPathsByFolder.get(folder) ?? []
-  const isOnlyTfvarsFile = tfvarsPaths.length === 1 && tfvarsPaths[0] === path
-  const otherDefinitions = (definitionsByName.get(name) ?? []).filter((other) => other.path !== path)
-  return isOnlyTfvarsFile && otherDefinitions.every(hasEmptyDefault)
+  const allTexts = [...code.blockTexts, ...scope.outerCallNames, ...code.unknowns]
+  const jsonTextsByName = followReferences(allTexts, scope.lookUpInFiles)
+  return [...jsonTextsByName.keys()]
 }
 
 /** Matches `main.tf.json` and `prod.tfvars.json`. */
@@ -277,7 +241,7 @@ function listJsonSyntaxFiles(
  * Returns everything that may decide the value of a name: the loop items, an argument of the direct call, or
  * the definitions in the files. The result is only compared as text, so its shape does not matter.
  */
-function lookUpAnywhere(
+function getSourcesOfValue(
   name: string,
   { loopItems, moduleArguments }: PartlyEvaluatedCode,
   { lookUpInFiles }: ModuleScope,

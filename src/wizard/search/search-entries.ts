@@ -44,11 +44,7 @@ export interface Guide {
 /** Something that the search can find. */
 export interface SearchEntry {
   /**
-   * The path of the setting or section. A guide has an empty path.
-   *
-   * The part that a lens field edits has no path in the values. So the path has a single key, the ID of the
-   * field, such as `….env/SCHEDULE` for one environment variable. The functions that look up a field by its
-   * path accept such a path too.
+   * The path of the setting or section. A guide has an empty path. A lens field has a list with only its ID.
    */
   readonly path: Path
   /** The path as text: `plugins.*.image`. */
@@ -99,6 +95,8 @@ function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): read
     const setting = findChartSetting(catalog, field.path.split('.'))
     const fieldTitle = translate(field.title)
     if (!setting || guides.some(({ title }) => title === fieldTitle)) continue
+    // The part that a lens field edits, such as one flag, has no path in the values. The form therefore finds
+    // such a field under a path that consists only of its ID.
     const path = [fieldId]
     entries.push({
       ...blankSettingProperties,
@@ -115,26 +113,27 @@ function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): read
 
 /** Returns the title of the step that has a field for the whole path, or null if no step has one. */
 function findStepTitle(path: Path): string | null {
+  // This finds the field that edits the whole path. If there is none, it finds the first field for a setting
+  // inside the path. For example, the section `controlPlane` has no field, but contains many.
   const location = findFirstFormLocation(path)
   if (!location) return null
   // A synced kind, such as `sync.toHost.pods`, is a section, but has a cell of its own in the form.
-  const hasOwnField = Boolean(parseSyncedKind(path)) || doesFieldEditWholePath(location, path)
+  const hasOwnField = Boolean(parseSyncedKind(path)) || location === findFieldForWholePath(path)
   if (!hasOwnField) return null
   const step = wizardStepOutlines.find(({ id }) => id === location.stepId)
   return translate(step?.title ?? '')
 }
 
 /**
- * Checks whether a field edits everything at a path, rather than one setting somewhere inside it. The check
- * is needed because `findFirstFormLocation` returns a field in both cases. For the section `controlPlane`,
- * for example, it returns the first of many fields inside that section.
+ * Finds a field that edits everything at a path, such as the field for a whole map of labels. Never returns a
+ * field for a single setting inside the path.
  *
- * A field that edits everything at a path is also found for any key below the path, even for a made-up key.
- * For example, the field for a map of labels is found for every label.
+ * We ask for a child that does not exist. That child has no field of its own, so only a field for the whole
+ * parent can cover it.
  */
-function doesFieldEditWholePath(fieldLocation: FormLocation, path: Path): boolean {
-  const madeUpKey = ''
-  return findFirstFormLocation([...path, madeUpKey]) === fieldLocation
+function findFieldForWholePath(path: Path): FormLocation | null {
+  const nonExistentKey = ''
+  return findFirstFormLocation([...path, nonExistentKey])
 }
 
 /**

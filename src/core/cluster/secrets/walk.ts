@@ -33,34 +33,31 @@ export interface ClassifiedScalar<Node> {
   /** The nearest key, flag or variable that names it. */
   readonly name: string
   /**
-   * Why its position is a place for a secret. It is null if only the content can tell. It is also set if that
-   * place holds a template or an empty text, so that callers can search the template or a comment beside it.
+   * Says why its position is a place for a secret; null if the position says nothing.
+   *
+   * The place need not hold a real secret. For example, `password: ''` has a reason too, because a comment
+   * beside it may contain the password.
    */
   readonly secretReason: SecretReason | null
 }
 
-/** What the surroundings of a node say about it. */
+/** What the surroundings of a node say about it. The examples are for `abc` in `labels: { token: abc }`. */
 interface NodeContext {
-  /** The nearest key, flag or variable that names it. */
+  /** The nearest key, flag or variable that names the node: `token`. */
   readonly name: string
-  /**
-   * The name of the map that has the key `name`: `labels` for `labels: { token: abc }`. It is empty at the
-   * root, and if `name` is a flag or variable and not a key. The rules for certain maps, such as `labels`,
-   * then do not apply.
-   */
+  readonly nameKind: 'key' | 'flag' | 'environment variable'
+  /** The name of the surrounding map: `labels`. It is empty at the root, and for a flag or variable. */
   readonly parentName: string
-  /** The reason to report if `name` turns out to suggest a secret. It tells a key from a flag or variable. */
-  readonly reasonIfNameIsSecret: SecretReason
   /** Set inside the data of a Kubernetes Secret, where every scalar is a secret. */
   readonly isInSecretData?: true
 }
 
 function buildKeyContext(key: string, parentName: string): NodeContext {
-  return { name: key, parentName, reasonIfNameIsSecret: 'name says secret' }
+  return { name: key, nameKind: 'key', parentName }
 }
 
-function buildFlagOrVariableContext(name: string, kind: 'flag' | 'environment variable'): NodeContext {
-  return { name, parentName: '', reasonIfNameIsSecret: kind }
+function buildFlagOrVariableContext(name: string, nameKind: 'flag' | 'environment variable'): NodeContext {
+  return { name, nameKind, parentName: '' }
 }
 
 /** What the children of one map say about each other. */
@@ -110,7 +107,7 @@ export function classifyScalars<Node extends KeyedNode<Node>>(root: Node): reado
 }
 
 function findSecretReason(context: NodeContext, text: string): SecretReason | null {
-  const { name, parentName } = context
+  const { name, nameKind, parentName } = context
   if (context.isInSecretData) return 'data of a Secret'
   if (harmlessMapKeys.has(parentName) || isProse(name, text)) return null
   if (secretMapKeys.has(parentName) && looksLikeGeneratedPassword(name, text)) return 'name says secret'
@@ -120,7 +117,8 @@ function findSecretReason(context: NodeContext, text: string): SecretReason | nu
   const isPlaceForSecret = couldBeLiteralSecret(text)
     ? doNameAndValueSuggestSecret(name, text)
     : doesNameSuggestSecret(name)
-  return isPlaceForSecret ? context.reasonIfNameIsSecret : null
+  if (!isPlaceForSecret) return null
+  return nameKind === 'key' ? 'name says secret' : nameKind
 }
 
 /**
@@ -172,6 +170,8 @@ function deriveChildContext(
 ): NodeContext {
   const { key, text } = child
   if (parentContext.isInSecretData) return parentContext
+  // The key `secretKey` alone is ambiguous. If it holds a credential, we judge it by the clearer name that
+  // AWS uses.
   if (isSecretAccessKey(child, siblingFacts)) return buildKeyContext('secretAccessKey', parentContext.name)
   if (holdsKubernetesSecretData(key, parentContext, siblingFacts))
     return { ...parentContext, isInSecretData: true }
@@ -182,12 +182,17 @@ function deriveChildContext(
     return parentContext
   }
   if (key === 'value') return deriveValueFieldContext(parentContext, siblingFacts)
-  return buildKeyContext(key.slice(-maxExaminedNameLength), parentContext.name)
+  return buildKeyContext(shortenName(key), parentContext.name)
+}
+
+/** Keeps only the end of a very long name, because the tests of a name examine no more than that. */
+function shortenName(name: string): string {
+  return name.slice(-maxExaminedNameLength)
 }
 
 /**
- * Next to an `accessKey`, a `secretKey` is the credential itself, unless its text ends in "key" and so names
- * a key of a Secret.
+ * Checks whether a `secretKey` holds a credential. It does so next to an `accessKey`. The exception is a text
+ * that ends in "key", such as `aws-secret-key`, which only names an entry of a Kubernetes Secret.
  */
 function isSecretAccessKey({ key, text }: KeyedNode<unknown>, siblingFacts: SiblingFacts): boolean {
   return key === 'secretKey' && siblingFacts.hasAccessKeyId && !/key$/i.test(text ?? '')
@@ -228,5 +233,5 @@ function deriveValueFieldContext(
   const isOnlyParentSecretLike =
     doesNameSuggestSecret(parentContext.name) && !doesNameSuggestSecret(variableName)
   if (isOnlyParentSecretLike) return parentContext
-  return buildFlagOrVariableContext(variableName.slice(-maxExaminedNameLength), 'environment variable')
+  return buildFlagOrVariableContext(shortenName(variableName), 'environment variable')
 }

@@ -2,6 +2,7 @@ import {
   applyPatch,
   diffValues,
   type JsonObject,
+  type Path,
   toSetOrUnsetEdit,
   type Config,
 } from '../../../core/index.ts'
@@ -14,66 +15,69 @@ import { applyValueChanges, extractUserValues, getPresetBaseline } from './regen
 import { buildStartingPointInput } from './write.ts'
 import { buildAccessMethodEdits } from '../access/access-question.ts'
 
-// Prepares a config for "new values", which are the values of another preset or of a team. The user's edits
-// that conflict with the new values are removed. The caller then adds the new values.
+// The user can switch to "new values", which are the values of another preset or of a team. This file removes
+// the user's edits that conflict with the new values. The caller then adds the new values.
 //
-// - The "baseline" is the values that were generated for the current preset. Wherever the overrides differ
-//   from the baseline, the user has made an edit.
-// - An edit conflicts if the new values "decide" its setting: they write the setting, or they need its chart
-//   default.
-// - A "shared list" has items from set-ups beside the user's own items, such as the flags of the API server.
-//   The caller merges such a list item by item, so it is never removed here.
-
-/** No access method has this ID, so switching to it turns all access methods off. */
-const noExternalAccessId = ''
+// An edit conflicts if the new values "decide" its setting. That happens in two cases:
+// - The new values set the same setting.
+// - The new values leave out a whole feature that tells presets apart. For example, values without
+//   `privateNodes` decide that all settings below `privateNodes` keep their chart defaults.
 
 /**
  * Switches to the backing store of the new values. Also turns off the config's access method, such as an
  * Ingress, if the new values expose the API server in another way.
  */
 export function adoptStoreAndAccess(config: Config, newValues: JsonObject): Config {
-  const overrides = withBackingStore(
-    config.overrides,
-    readStoreId(newValues),
-    buildStartingPointInput(config),
-  )
+  // The settings of the new store depend on facts such as the platform and the storage class.
+  const clusterFacts = buildStartingPointInput(config)
+  const overrides = withBackingStore(config.overrides, readStoreId(newValues), clusterFacts)
   const newMethod = findAccessMethod(newValues)
   const hasOtherMethod = newMethod && newMethod !== findAccessMethod(overrides)
-  // The effective values are not computed here, so the overrides stand in for them.
-  const view = { effectiveValues: overrides }
-  const edits = hasOtherMethod ? buildAccessMethodEdits(view, noExternalAccessId) : []
+  const edits = hasOtherMethod ? buildEditsToTurnOffAccess(overrides) : []
   return applyPatch(config, { overrides, edits })
 }
 
+function buildEditsToTurnOffAccess(overrides: JsonObject): ReturnType<typeof buildAccessMethodEdits> {
+  // Switching to a method turns all other methods off. No method has the empty ID, so none is turned on.
+  const noMethodId = ''
+  // The overrides can stand in for the effective values, because the chart defaults turn no method on.
+  return buildAccessMethodEdits({ effectiveValues: overrides }, noMethodId)
+}
+
 /**
- * Adopts the backing store and access method of the new values, and sets each conflicting edit back to the
- * baseline.
+ * Checks whether an edit at a path conflicts with the new values.
  *
- * The edits to the data claim stay. They are the size, class and retention policy of the data volume, which
- * fit any preset.
+ * Some lists never conflict, such as the flags of the API server, to which both set-ups and the user add
+ * items. The caller merges such a list item by item.
+ */
+function conflictsWithNewValues(path: Path, newValues: JsonObject): boolean {
+  return !isListSharedWithSetUps(path) && isDecidedByNewValues(path, newValues)
+}
+
+/**
+ * Adopts the backing store and access method of the new values. Then it sets each conflicting edit back to
+ * the value that the current preset has generated.
  */
 export function revertConflictingEdits(config: Config, newValues: JsonObject): Config {
   const preparedConfig = adoptStoreAndAccess(config, newValues)
-  const changesBackToBaseline = diffValues(preparedConfig.overrides, getPresetBaseline(preparedConfig))
-  const edits = changesBackToBaseline
-    .filter(({ path }) => !isDataClaimSetting(path) && !isListSharedWithSetUps(path))
-    .filter(({ path }) => isDecidedByNewValues(path, newValues))
+  const presetValues = getPresetBaseline(preparedConfig)
+  const changesBackToPreset = diffValues(preparedConfig.overrides, presetValues)
+  const edits = changesBackToPreset
+    // The user's size, class and retention policy of the data volume fit any preset, so they stay.
+    .filter(({ path }) => !isDataClaimSetting(path))
+    .filter(({ path }) => conflictsWithNewValues(path, newValues))
     .map(toSetOrUnsetEdit)
   return applyPatch(preparedConfig, { edits })
 }
 
 /**
- * Returns only the settings that the user has added or changed, and that do not conflict with a team's
- * values.
+ * Returns the settings that the user has added or changed, without those that conflict with a team's values.
  *
- * The data claim is no exception here. For example, if the team sets the size of the data volume, the user's
- * size is left out.
+ * Unlike a preset, a team overrules the user in every setting, even in the size of the data volume.
  */
 export function extractCompatibleUserValues(config: Config, teamValues: JsonObject): JsonObject {
   // The difference from `{}` has one entry for each setting.
   const userSettings = diffValues({}, extractUserValues(config))
-  const keptSettings = userSettings.filter(
-    ({ path }) => isListSharedWithSetUps(path) || !isDecidedByNewValues(path, teamValues),
-  )
+  const keptSettings = userSettings.filter(({ path }) => !conflictsWithNewValues(path, teamValues))
   return applyValueChanges({}, keptSettings)
 }

@@ -11,8 +11,11 @@ import {
 import { toYamlFileName } from '../../../tool-names.ts'
 import { type ChartVersionOrDetails, getChartVersionWord } from './commands.ts'
 
-// The interface through which upgrade plans and runbooks get the commands for a release that already runs.
-// Each installer (Helm, Flux, Argo CD, …) implements it.
+// Upgrade plans and runbooks need commands for a release that already runs. These commands depend on the
+// installer, such as Helm, Flux or Argo CD. This file has:
+// 1. the interface `InstallerOperations`, which each installer implements;
+// 2. the steps and commands that several implementations share;
+// 3. a test for the commands during which Flux or Argo CD must be paused.
 
 /** An instruction for the user, and the commands for it in order. */
 export interface InstallerStep {
@@ -36,9 +39,15 @@ interface InstalledRelease {
 /** A release with changed values. */
 interface ChangedRelease extends InstalledRelease {
   readonly chart: ChartVersionOrDetails
-  /** The changed values file. Only an installer whose command takes values files uses it. */
+  /**
+   * The changed values file. It goes into the installer's command, unless `installer.valuesFiles` already
+   * lists all values files of the user.
+   */
   readonly file: ShellWord
-  /** Further values files, which override `file`. Leaving one out would reset its settings. */
+  /**
+   * The values files that follow `file` in the command, and override it. Leaving one out would reset its
+   * settings.
+   */
   readonly overridingValuesFiles?: readonly string[]
   /** An earlier step has paused the installer. */
   readonly isPaused: boolean
@@ -59,7 +68,7 @@ interface AutomaticRollbackOrSync {
    * file does not have it.
    */
   readonly buildVerifyOffStep?: (installer: InstallerDetails) => InstallerStep
-  /** True for Argo CD's automatic sync: with that setting off, Argo CD does nothing by itself. */
+  /** True if the setting is an automatic sync, as in Argo CD. Unset if it is an automatic rollback. */
   readonly turningOffPausesInstaller?: true
 }
 
@@ -83,10 +92,10 @@ interface PlaceOfValues {
 export interface InstallerOperations extends PlaceOfValues {
   readonly automaticRollbackOrSync?: AutomaticRollbackOrSync
   /**
-   * Returns a replacement for all of these operations, if the user does not install the vCluster chart
-   * directly. There are two such cases:
-   * - vCluster is a dependency of the user's own chart (`wrapper`).
-   * - Kustomize renders the chart (`isRendered`).
+   * Finds the operations for a variant of this installer, which the caller then uses instead. Returns
+   * undefined for a normal installation. Helm has two variants:
+   * - vCluster is a dependency of the user's own chart. `installer.wrapper` is then set.
+   * - Kustomize renders the chart. `installer.isRendered` is then set.
    */
   readonly findIndirectInstallOperations?: (
     installer: Pick<InstallerDetails, 'wrapper' | 'isRendered'>,
