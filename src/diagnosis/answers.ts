@@ -20,7 +20,18 @@ import { hasVclusterTerms } from './vcluster-assumptions.ts'
 //
 // Some errors can occur in any Kubernetes cluster, and the pasted text may not show whether vCluster is
 // involved. If a cause of such an error speaks of vCluster, it only assumes a virtual cluster. The answer
-// then tells the user of this assumption.
+// then tells the user of this assumption, in one of two ways:
+// - If the title or the confirming command makes the assumption, the whole answer gets a "condition".
+// - Otherwise, each repair step that makes the assumption gets the prefix "For a virtual cluster:".
+
+/** A sentence that limits an answer: "Only if this belongs to a virtual cluster: …". */
+export interface AnswerCondition {
+  readonly text: string
+  /** The title of the cause assumes a virtual cluster. That title is therefore moved into `text`. */
+  readonly includesTitle: boolean
+  /** The command that confirms the cause assumes a virtual cluster. */
+  readonly includesCheck: boolean
+}
 
 /**
  * A possible cause, with everything that is needed to confirm and repair it. The field names are part of the
@@ -31,16 +42,12 @@ export interface CauseAnswer {
   readonly id: string
   readonly title: string
   /**
-   * "Shown" means shown by evidence, not displayed. Something besides the error message speaks for this
-   * cause, such as another line or the values. Otherwise, the cause is only probable.
+   * Further evidence shows that this is the cause, such as another line or the values. Otherwise, the cause
+   * is only probable.
    */
   readonly isShown: boolean
   /** The cause assumes a virtual cluster, although nothing in the pasted text belongs to one. */
   readonly isAssumed: boolean
-  /**
-   * The sentence that tells the user of that assumption. It is null if nothing is assumed, or if only some of
-   * the repair steps assume a virtual cluster.
-   */
   readonly condition: AnswerCondition | null
   readonly setting: SettingAtFault | null
   /**
@@ -62,18 +69,6 @@ export interface CauseAnswer {
   readonly failedNode: FailedNode | null
 }
 
-/** A sentence that limits an answer: "Only if this belongs to a virtual cluster: …". */
-export interface AnswerCondition {
-  readonly text: string
-  /** The title of the cause is part of this text, so the answer has a more general title. */
-  readonly includesTitle: boolean
-  /**
-   * The condition also applies to the command that confirms the cause, and not only to the setting and the
-   * steps.
-   */
-  readonly includesCheck: boolean
-}
-
 /**
  * Builds the answer for one possible cause of a problem.
  * @param investigation the problem, its virtual cluster, and the user's input
@@ -88,8 +83,11 @@ export function buildCauseAnswer(
   const assessment = assessCause({ ...investigation, cause, fileFacts })
   const { problem, isVirtualClusterAssumed, failedNode, commandContext, allowedSteps } = assessment
   const condition = isVirtualClusterAssumed ? buildCondition(assessment) : null
-  const canChangeValues = failedNode === null && !assessment.isReplicaDown
-  const limitsOfAnswer = { isVirtualClusterAssumed, hasWithheldRepairSteps: allowedSteps.hasWithheldSteps }
+  // A highly available cluster can lose a replica in two ways: its whole node fails, or only its pod is not
+  // ready.
+  const hasLostReplica = failedNode !== null || assessment.isReplicaDown
+  // The remarks tell the user where the pasted text falls short of proving the cause.
+  const proofGaps = { isVirtualClusterAssumed, hasWithheldRepairSteps: allowedSteps.hasWithheldSteps }
   return {
     id: `${problem.symptom.id}/${indexInTable}`,
     title: formatTitle(assessment, condition),
@@ -97,11 +95,11 @@ export function buildCauseAnswer(
     isAssumed: isVirtualClusterAssumed,
     condition,
     setting: assessment.setting,
-    rule: canChangeValues ? (cause.lintRuleId ?? null) : null,
+    rule: hasLostReplica ? null : (cause.lintRuleId ?? null),
     check: buildCheck(assessment),
     never: listWarnings(assessment),
     steps: buildSteps(assessment, condition),
-    notes: listRemarksOnCause(cause, limitsOfAnswer, commandContext.names, investigation),
+    notes: listRemarksOnCause(cause, proofGaps, commandContext.names, investigation),
     failedNode,
   }
 }
@@ -114,14 +112,14 @@ function buildCondition(assessment: CauseAssessment): AnswerCondition | null {
   const { title, appliesToComponents, checkCommand, outputIfConfirmed = '' } = assessment.cause
   // The component `other` stands for any object that does not belong to vCluster.
   const isOnlyForVclusterObjects = appliesToComponents !== undefined && !appliesToComponents.includes('other')
-  const includesTitle = hasVclusterTerms(title) || isOnlyForVclusterObjects
-  const includesCheck =
+  const doesTitleAssume = hasVclusterTerms(title) || isOnlyForVclusterObjects
+  const doesCheckAssume =
     releaseNamePlaceholderPattern.test(checkCommand) ||
     hasVclusterTerms(`${checkCommand} ${outputIfConfirmed}`)
-  if (!includesTitle && !includesCheck) return null
+  if (!doesTitleAssume && !doesCheckAssume) return null
   const introduction = t`Only if this belongs to a virtual cluster:`
-  const text = includesTitle ? `${introduction} ${formatSymptomText(title, assessment)}` : introduction
-  return { text, includesTitle, includesCheck }
+  const text = doesTitleAssume ? `${introduction} ${formatSymptomText(title, assessment)}` : introduction
+  return { text, includesTitle: doesTitleAssume, includesCheck: doesCheckAssume }
 }
 
 /** Matches the placeholders for the name of a pod. */
@@ -151,6 +149,8 @@ function listWarnings(assessment: CauseAssessment): readonly string[] {
   const { cause, failedNode, isReplicaDown, allowedSteps } = assessment
   const warnings: string[] = []
   if (cause.warningText !== undefined) warnings.push(formatSymptomText(cause.warningText, assessment))
+  // After the failure of a node, we always warn. If only a pod is not ready, we warn if a step changes the
+  // values.
   const wouldRestartReplicas = isReplicaDown && allowedSteps.steps.some((step) => step.editsValuesFile)
   if (failedNode !== null || wouldRestartReplicas) {
     warnings.push(

@@ -34,7 +34,7 @@ import { emptyInstallerReport, type InstallerReport } from '../fields/installer-
 
 /** A virtual cluster from the user's files, with its next upgrade and its blockers. */
 export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
-  /** `blocked`: something must be changed or decided first. `ready`: the version alone can be changed. */
+  /** `blocked`: the cluster has at least one blocker. `ready`: the version alone can be changed. */
   readonly upgradeState: 'blocked' | 'ready' | 'latest'
   readonly name: string
   readonly namespace: string | null
@@ -42,10 +42,13 @@ export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
   readonly installerTool: InstallerId | null
   /** `0.35.3`, or `0.35` if the file has a range; null if it has none. */
   readonly version: string | null
-  /** The chart version, if only a comment at the top of the values file gives it. */
+  /** The chart version, if only the "header" gives it: the comment at the top of the values file. */
   readonly versionFromComment?: string | undefined
+  /** Whether the chart version still gets updates from its makers. */
   readonly support: SupportStatus | null
-  /** Whether any blocker needs a decision by a person. */
+  /**
+   * Whether a person must decide how to resolve one of the blockers. A blocked cluster may need no decision.
+   */
   readonly needsDecision: boolean
   /** The objects of other files from which the cluster takes values. */
   readonly valuesSourceObjects: readonly JsonObject[]
@@ -233,7 +236,7 @@ export async function assessCluster(
 
 /** An imported cluster whose name and current chart version have been determined. */
 interface ResolvedCluster extends ImportedCluster, Pick<AssessedCluster, 'name' | 'namespace' | 'version'> {
-  /** The minor version, such as `0.35`, by which we look up the end of support and plan the upgrade. */
+  /** The minor version of the vCluster chart, such as `0.35`; null if it is unknown. */
   readonly chartMinor: string | null
 }
 
@@ -246,8 +249,8 @@ function resolveNameAndVersion(
   const namespace = release.namespace ?? null
   const runningChartVersion = findRunningCluster(runningClusters, { name, namespace })?.chart
   const versionOutsideFiles = runningChartVersion ?? fallbackChartVersion
-  // A comment at the top of a values file (its header) may name a chart version. That comment may be
-  // outdated, so it counts only if no version is known from outside the files.
+  // The version in the header of a values file may be outdated. So it counts only if no version is known from
+  // outside the files.
   const importedRelease =
     versionOutsideFiles === undefined ? cluster.importedRelease : dropHeaderVersion(cluster.importedRelease)
   return {
@@ -261,21 +264,31 @@ function resolveNameAndVersion(
 
 /** Returns the chart version as exactly as we know it, and its minor version. */
 function decideVersion(
-  { declaredChart, unsupportedMinor, exactChartVersion }: ImportedRelease,
+  importedRelease: ImportedRelease,
   versionOutsideFiles: string | undefined,
 ): Pick<ResolvedCluster, 'version' | 'chartMinor'> {
-  // The files state a version whose chart this program has, such as `0.35.3` or `0.35.*`.
-  if (declaredChart)
-    return { version: exactChartVersion ?? declaredChart.minor, chartMinor: declaredChart.minor }
-  // The files state a range whose chart this program lacks, such as `0.19.*`.
-  if (unsupportedMinor !== undefined)
-    return { version: exactChartVersion ?? unsupportedMinor, chartMinor: unsupportedMinor }
-  // The files state another exact version. It may be that of a wrapper chart, so it does not tell the minor
-  // version of vCluster.
-  if (exactChartVersion !== null) return { version: exactChartVersion, chartMinor: null }
-  // The files state no version.
+  const minorInFiles = findMinorInFiles(importedRelease)
+  // The files may have an exact version without a minor version of vCluster. For example, the exact version
+  // may be that of a wrapper chart.
+  const versionInFiles = importedRelease.exactChartVersion ?? minorInFiles
+  if (versionInFiles !== null) return { version: versionInFiles, chartMinor: minorInFiles }
   if (versionOutsideFiles === undefined) return { version: null, chartMinor: null }
   return { version: versionOutsideFiles, chartMinor: toMinorVersion(versionOutsideFiles) }
+}
+
+/** Returns the minor version of vCluster that the files state, or null. */
+function findMinorInFiles(importedRelease: ImportedRelease): string | null {
+  // The files state a version whose chart is built into this program, such as `0.35.3` or `0.35.*`.
+  if (importedRelease.declaredChart) return importedRelease.declaredChart.minor
+  return findMinorWithoutBuiltInChart(importedRelease)
+}
+
+/**
+ * Returns `0.19` if the files state a range such as `0.19.*`, whose chart is not built into this program.
+ * Otherwise returns null.
+ */
+function findMinorWithoutBuiltInChart(importedRelease: ImportedRelease): string | null {
+  return importedRelease.unsupportedMinor ?? null
 }
 
 /** Matches a version such as `v0.35.3`, whose minor version is `0.35`. */
@@ -300,9 +313,11 @@ async function assessUpgrade(
   options: AssessmentOptions,
   versionScript: NamedFile | undefined,
 ): Promise<UpgradeOutlook> {
-  const isRangeWithoutChart = importedRelease.unsupportedMinor !== undefined
-  const hasLegacyValues = importedRelease.convertedFromDistro !== null
-  if (chartMinor === null || isRangeWithoutChart || hasLegacyValues) {
+  const lacksBuiltInChart = findMinorWithoutBuiltInChart(importedRelease) !== null
+  // Before 0.20, each Kubernetes distribution had its own chart. The import converts the values of such a
+  // chart, and records the distribution.
+  const hasValuesBefore020 = importedRelease.convertedFromDistro !== null
+  if (chartMinor === null || lacksBuiltInChart || hasValuesBefore020) {
     return {
       blockers: [createNoUpgradePlanBlocker(importedRelease, versionScript, tracedCluster)],
       nextUpgrade: null,

@@ -26,6 +26,9 @@ import type { PlannedChange } from './describe-change.ts'
 //
 // The "version line" of a cluster is the line of a file that sets its chart version. Clusters that share a
 // version line must be upgraded together.
+//
+// The edits for one cluster form a "task". The `blockedTasks` are those whose edits could not be written to
+// the files, so that the user must make them by hand.
 
 /** A virtual cluster that has a next upgrade. */
 export type UpgradableCluster = AssessedCluster & { readonly nextUpgrade: NextUpgrade }
@@ -64,9 +67,9 @@ export async function computeFilesForReadyUpgrades(
   openedFiles: readonly NamedFile[],
   allClusters: readonly AssessedCluster[],
 ): Promise<{ readonly files: readonly ChangedFile[]; readonly leftOut: readonly string[] }> {
-  const readyClusters = allClusters.filter(isUpgradable).filter(({ needsDecision }) => !needsDecision)
-  const clustersToUpgrade = readyClusters.filter((cluster) => !losesVersionConflict(cluster, readyClusters))
-  // An edit is blocked if it would also change a cluster that is not ready, as with a shared version line.
+  const candidates = allClusters.filter(isUpgradable).filter(({ needsDecision }) => !needsDecision)
+  const clustersToUpgrade = candidates.filter((cluster) => !losesVersionConflict(cluster, candidates))
+  // A task is blocked if, for example, its version line is shared with a cluster that is not upgraded.
   const { changedFiles, blockedTasks } = await computeEditedFiles(
     openedFiles,
     clustersToUpgrade.map(toDesiredState),
@@ -115,12 +118,12 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
     unreadableValuesNotes: blockersWithUnreadableValues.map(({ text }) => text),
     installerReport: cluster.installerReport,
   }
-  // The pull request must not show values from a Secret. For a file with this mark, the Markdown has a note
-  // instead of the changed lines.
-  const secretMark = cluster.importedRelease.hasValuesFromSecret
-    ? ({ hasValuesFromSecret: true } as const)
-    : {}
-  const changedFiles = editResult.changedFiles.map((file) => ({ ...file, ...secretMark }))
+  // The pull request must not show values from a Secret. If a file has `hasValuesFromSecret`, the Markdown
+  // leaves out all changed lines, and adds a note that says so.
+  const { hasValuesFromSecret } = cluster.importedRelease
+  const changedFiles = editResult.changedFiles.map((file): ChangedFile =>
+    hasValuesFromSecret ? { ...file, hasValuesFromSecret } : file,
+  )
   return formatPullRequestComment(change, changedFiles, listMarkdownNotes(cluster, editResult))
 }
 
@@ -128,27 +131,36 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
  * Lists the notes for the pull request. They say that the chart version comes only from a header comment,
  * which edits the user must make by hand, and which other releases the edits also change.
  */
-function listMarkdownNotes(
-  { importedRelease, versionFromComment }: UpgradableCluster,
-  { changedFiles, blockedTasks, otherChangedReleases }: EditedFilesResult,
-): readonly string[] {
+function listMarkdownNotes(cluster: UpgradableCluster, editResult: EditedFilesResult): readonly string[] {
+  const { versionFromComment } = cluster
+  const { otherChangedReleases } = editResult
   const notes: string[] = []
   if (versionFromComment) notes.push(describeVersionFromHeader(versionFromComment))
-  // The instructions quote values, including those of other clusters with the same version line.
-  const couldRevealSecret =
-    importedRelease.hasValuesFromSecret ||
-    blockedTasks.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret)
-  if (couldRevealSecret) {
-    const hasNoteForChangedFiles = importedRelease.hasValuesFromSecret && changedFiles.length > 0
-    if (!hasNoteForChangedFiles)
-      notes.push(t`The changed lines are left out, because some values come from a Secret.`)
-  } else {
-    const manualInstructions = blockedTasks.flatMap(listManualInstructions)
-    notes.push(...manualInstructions.map((text) => escapeMarkdownText(text)))
-  }
+  notes.push(...listNotesOnManualEdits(cluster, editResult))
   if (otherChangedReleases.length > 0)
     notes.push(escapeMarkdownText(describeOtherChangedReleases(otherChangedReleases)))
   return notes
+}
+
+/**
+ * Lists the instructions for the edits that the user must make by hand. The instructions quote the lines to
+ * change, so they are left out if those lines could have values from a Secret.
+ */
+function listNotesOnManualEdits(
+  { importedRelease }: UpgradableCluster,
+  { changedFiles, blockedTasks }: EditedFilesResult,
+): readonly string[] {
+  // The tasks may also belong to other clusters with the same version line.
+  const couldRevealSecret =
+    importedRelease.hasValuesFromSecret ||
+    blockedTasks.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret)
+  if (!couldRevealSecret)
+    return blockedTasks.flatMap(listManualInstructions).map((text) => escapeMarkdownText(text))
+
+  // If the Markdown hides the changed files because of a Secret, it has the following note already.
+  const areChangedFilesHidden = importedRelease.hasValuesFromSecret && changedFiles.length > 0
+  if (areChangedFilesHidden) return []
+  return [t`The changed lines are left out, because some values come from a Secret.`]
 }
 
 /**
@@ -192,8 +204,8 @@ function toDesiredState({
   importedRelease,
   nextUpgrade,
 }: UpgradableCluster): DesiredClusterState {
-  // The upgrade's values omit settings that repeat a chart default. If the files have such a setting, it
-  // stays.
+  // The upgrade's values omit settings that repeat a chart default. If the files have such a setting, the new
+  // values of the files keep it, so that its line is not deleted.
   const valuesInFiles = importedRelease.values
   const values = updateFileValuesToOverrides(valuesInFiles, {
     overrides: nextUpgrade.values,

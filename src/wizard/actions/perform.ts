@@ -25,8 +25,11 @@ import { updateSetUps } from './update-set-ups.ts'
 import { changeAnswerWithRebase, buildSettingQuestion } from './rebase.ts'
 
 // The entry point of the wizard's logic: `performAction` takes a config and a user action, and returns the
-// new config. Most actions also update the set-ups, which are features that take several settings, such as a
-// proxy or an audit log.
+// new config.
+//
+// A set-up is a feature that takes several settings, such as a proxy or an audit log. When other settings
+// change, the set-ups must be updated to match. `changeAnswer` and `changeAnswerWithRebase` do that
+// themselves. After a plain edit, this file calls `updateSetUps`.
 
 // The page loads this module lazily with `import()`. These exports let it get other parts of the wizard in
 // the same chunk.
@@ -47,20 +50,23 @@ export function performAction(config: Config, action: Action, environment: Actio
 }
 
 /**
- * Decides the purpose after an action. The wizard guesses the purpose from the values until the user states
- * it. That guess must not change as a side effect of other edits. For example, "Highly available" stays
- * production after a switch to SQLite.
+ * Decides the purpose after an action. The wizard guesses the purpose from the values, and then protects that
+ * guess from the side effects of edits. For example, "Highly available" stays production after a switch to
+ * SQLite.
  */
 function settlePurpose(oldConfig: Config, newConfig: Config, action: Action, patch: ConfigPatch): Config {
-  // A patch sets `start`, the origin of the values, only when the user opens a file.
+  // Three actions end that protection. Whatever purpose the config has afterwards counts as the user's own
+  // choice.
+  const statesPurpose = Boolean(patch.cluster?.intent)
+  const loadsTeamValues = action.type === 'team'
+  // `start` records where the values come from. The only patch that has this field is that for an opened
+  // file.
   const opensFile = Boolean(patch.start)
-  const purposeInPatch = patch.cluster?.intent
-  const isPurposeStated = opensFile || Boolean(purposeInPatch) || action.type === 'team'
-  if (isPurposeStated) return markPurposeAsUserChosen(newConfig)
+  if (statesPurpose || loadsTeamValues || opensFile) return markPurposeAsUserChosen(newConfig)
 
-  // Without a patch, an answer can still change `start` in the config: it can select another starting point.
-  const isStartingPointAnswer = action.type === 'answer' && action.question === presetQuestion.id
-  const hasNewStartingPoint = isStartingPointAnswer || newConfig.start.presetId !== oldConfig.start.presetId
+  // After any other action, the old purpose stays, unless a new starting point brings its own.
+  const picksStartingPoint = action.type === 'answer' && action.question === presetQuestion.id
+  const hasNewStartingPoint = picksStartingPoint || newConfig.start.presetId !== oldConfig.start.presetId
   return keepPurposeOrAdoptFromStartingPoint(oldConfig, newConfig, { hasNewStartingPoint })
 }
 
@@ -149,15 +155,16 @@ function handleAnswer(config: Config, action: AnswerAction, environment: ActionE
   //    does not change, so the question only writes its settings once more.
   const { question, answer } = resolveQuestionAndAnswer(config, action)
   const formState = buildFormState(config, environment)
-  const isRepeatingOutdatedAnswer =
+  const isRestoringCurrentAnswer =
     question.isAnswerOutdated?.(formState) && question.read(formState) === answer
-  if (isRepeatingOutdatedAnswer) {
+  if (isRestoringCurrentAnswer) {
     const rewrittenConfig = question.applyAnswer(formState, answer, environment)
     return updateSetUps(config, rewrittenConfig, environment)
   }
 
-  // 3. The answer changes, which is the normal case. The "rebase" lets the user take an answer back without a
-  //    trace: turning A on, turning B on, and turning A off again gives the same values as turning on only B.
+  // 3. The answer changes, which is the normal case. This call works like `changeAnswer`, but also lets the
+  //    user take an answer back without a trace. For example, turning A on, turning B on, and turning A off
+  //    again gives the same values as turning on only B.
   return changeAnswerWithRebase(config, question, answer, environment)
 }
 
@@ -180,7 +187,8 @@ function handleFieldInput(
     return changeAnswerWithRebase(config, question, answer, environment)
   }
 
-  // Rendering the manifests is too slow for a keystroke, so the set-ups get none.
+  // Some set-ups look at the rendered manifests. Rendering is too slow for each keystroke, so the set-ups get
+  // an empty list of manifests.
   const environmentWithoutManifests = { ...environment, renderManifests: () => [] }
   const newConfig = updateSetUps(config, applyEditsToConfig(formState, edits), environmentWithoutManifests)
   // Apply the removals again, so that no set-up refills a field that the user has emptied to retype it.

@@ -6,7 +6,7 @@ import {
   toSetOrUnsetEdit,
   type Edit,
 } from '../../core/index.ts'
-import type { FormState, FieldEntry, Lens } from './step.ts'
+import type { FormState, FieldEntry } from './step.ts'
 
 // Reads the value of a form field, and turns a new value into edits. Most fields edit a whole setting. A
 // field with a lens edits one part of a map or list, such as one flag. A field may also have mirrors, which
@@ -43,22 +43,22 @@ export function buildFieldEdits(
   if (!lens) return paths.map((path) => buildEdit(path, value))
 
   const hasMirrors = field.listMirroredPaths !== undefined
-  if (!hasMirrors) {
-    const newWholeSetting = lens.write(readWholeSetting(setting, state), value)
-    return [buildEdit(setting.path, newWholeSetting)]
-  }
-  // To keep the default items of a list, we would have to know whether each mirror is a list or a map. We do
-  // not know that, so the lens works on the user's overrides alone.
-  return applyLensToOverrides(lens, paths, state, value)
+  return paths.map((path) => {
+    // `readWholeSetting` needs the type of a setting, and we do not know the types of the mirrors. So a field
+    // with mirrors always starts from the user's overrides, even for a list.
+    const oldWholeSetting = hasMirrors
+      ? getAtPath(state.config.overrides, path)
+      : readWholeSetting(setting, state)
+    return buildEdit(path, lens.write(oldWholeSetting, value))
+  })
 }
 
 /**
- * Returns the edits that give a field with a lens a new value. Unlike `buildFieldEdits`, they never copy the
- * default items of a list.
+ * Returns the edits that give a field with a lens a new value. The lens always starts from the user's
+ * overrides, so a list never gains its default items.
  *
- * The page can show a summary of the config, and builds it by entering the user's values again. The result
- * must equal the user's overrides exactly. For example, a list with only one flag must not gain the default
- * flags.
+ * The page builds a summary of the config by entering the user's values again, and the result must equal the
+ * user's overrides exactly. For example, a list with only one flag must not gain the default flags.
  */
 export function buildExactLensEdits(
   field: FieldBinding & Pick<FieldEntry, 'path'>,
@@ -66,22 +66,10 @@ export function buildExactLensEdits(
   value: Json | undefined,
 ): readonly Edit[] {
   const paths = [field.path.split('.'), ...resolveMirrorPaths(field, state)]
-  return applyLensToOverrides(field.lens, paths, state, value)
-}
-
-/**
- * Returns one edit for each path. The lens writes the value into the user's override at that path, and keeps
- * the rest of the override. Without a lens, there is nothing to write, and the override is unset.
- */
-function applyLensToOverrides(
-  lens: Lens | undefined,
-  paths: readonly Path[],
-  { config }: FormState,
-  value: Json | undefined,
-): readonly Edit[] {
   return paths.map((path) => {
-    const oldOverride = getAtPath(config.overrides, path)
-    return buildEdit(path, lens?.write(oldOverride, value))
+    const oldOverride = getAtPath(state.config.overrides, path)
+    // The field always has a lens here, so `?.` only satisfies the compiler.
+    return buildEdit(path, field.lens?.write(oldOverride, value))
   })
 }
 

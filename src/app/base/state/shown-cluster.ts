@@ -21,27 +21,6 @@ const useSelectedName = create<string>()(() => noMember)
 
 export const showFleetMember = (memberName: string): void => useSelectedName.setState(memberName, true)
 
-/** Like `useWizard`, but selects from the state of the member that is shown. */
-export function useShownMemberState<Selected>(
-  defaultContent: DefaultFleetSelection,
-  select: (state: WizardState) => Selected,
-): Selected {
-  const memberName = useShownMemberName(defaultContent)
-  return useWizard((state) => select(getMemberState(state, memberName)))
-}
-
-/** The name of the member that is shown; empty if the page shows the config itself. */
-export function useShownMemberName(defaultContent: DefaultFleetSelection): string {
-  const selectedName = useSelectedName()
-  return useWizard((state) => resolveShownName(state, selectedName, defaultContent))
-}
-
-export function getShownMemberState(defaultContent: DefaultFleetSelection): WizardState {
-  const state = getWizardState()
-  const memberName = resolveShownName(state, useSelectedName.getState(), defaultContent)
-  return getMemberState(state, memberName)
-}
-
 /**
  * The names of the members of a fleet; empty for a single virtual cluster. Pull requests are represented by
  * the example `pr-1`.
@@ -52,8 +31,47 @@ export function listFleetNames(config: Config): readonly string[] {
   return fleet?.names ?? []
 }
 
-/** The member state that was derived last, and the config of the fleet at that time. */
-let lastDerived: { readonly fleetConfig: Config; readonly memberState: WizardState } | undefined
+function resolveShownName(
+  { config, areOutputsReady }: WizardState,
+  selectedName: string,
+  defaultSelection: DefaultFleetSelection,
+): string {
+  const memberNames = areOutputsReady ? listFleetNames(config) : []
+  if (memberNames.includes(selectedName)) return selectedName
+  if (defaultSelection === 'first-member') return memberNames[0] ?? noMember
+  return noMember
+}
+
+/** The name of the member that is shown; empty if the page shows the config itself. */
+export function useShownMemberName(defaultSelection: DefaultFleetSelection): string {
+  const selectedName = useSelectedName()
+  return useWizard((state) => resolveShownName(state, selectedName, defaultSelection))
+}
+
+/** Like `useWizard`, but returns a part of the state of the member that is shown. */
+export function useShownMemberState<Part>(
+  defaultSelection: DefaultFleetSelection,
+  pickPart: (state: WizardState) => Part,
+): Part {
+  const memberName = useShownMemberName(defaultSelection)
+  return useWizard((state) => pickPart(getMemberState(state, memberName)))
+}
+
+export function getShownMemberState(defaultSelection: DefaultFleetSelection): WizardState {
+  const state = getWizardState()
+  const memberName = resolveShownName(state, useSelectedName.getState(), defaultSelection)
+  return getMemberState(state, memberName)
+}
+
+interface CachedMember {
+  readonly memberName: string
+  /** The config from which `memberState` was derived. */
+  readonly fleetConfig: Config
+  readonly memberState: WizardState
+}
+
+/** The member that was derived last. */
+let cachedMember: CachedMember | undefined
 
 /**
  * Returns the state of one member, or `state` itself for `noMember`. The result is cached, because a React
@@ -61,14 +79,16 @@ let lastDerived: { readonly fleetConfig: Config; readonly memberState: WizardSta
  */
 export function getMemberState(state: WizardState, memberName: string): WizardState {
   if (memberName === noMember) return state
-  const lastOfMember = lastDerived?.memberState.config.release.name === memberName ? lastDerived : undefined
-  if (lastOfMember?.fleetConfig === state.config) return lastOfMember.memberState
 
-  // If this member was derived before, the user has edited the config since. The page compares the old view
-  // with the new one to mark the changed lines.
-  const viewBeforeEdit = lastOfMember?.memberState.view ?? null
+  // The page compares `viewBeforeEdit` with the new view, to mark the lines that the last edit has changed.
+  let viewBeforeEdit: WizardState['viewBeforeEdit'] = null
+  if (cachedMember?.memberName === memberName) {
+    const isConfigUnchanged = cachedMember.fleetConfig === state.config
+    if (isConfigUnchanged) return cachedMember.memberState
+    viewBeforeEdit = cachedMember.memberState.view
+  }
   const memberState = { ...deriveMemberState(state, memberName), viewBeforeEdit }
-  lastDerived = { fleetConfig: state.config, memberState }
+  cachedMember = { memberName, fleetConfig: state.config, memberState }
   return memberState
 }
 
@@ -79,38 +99,33 @@ function deriveMemberState(state: WizardState, memberName: string): WizardState 
   return { ...state, config, view: deriveConfigView(removeFleet(config)) }
 }
 
-/** Builds the config of one member, with the values that the generated files give that member. */
+/**
+ * Builds the config of one member. Some values contain the name of the release, such as a label selector, and
+ * must get the member's name.
+ *
+ * We do not rename the release straight to the member. The files that the user downloads are generated from
+ * one template for all members, and the page must show exactly the values of those files.
+ */
 function buildMemberConfig(fleetConfig: Config, memberName: string): Config {
-  // Some values contain the name of the release, such as a label selector, and must get the member's name.
-  // The files of a fleet are generated in the following two steps. We take the same steps, so that the result
-  // matches those files.
-  // 1. Rename the release to a made-up name that no value contains by chance, as if the user had done that in
-  //    the form. The form then updates everything that depends on the name, in the overrides and in
-  //    `cluster`.
-  const renamedConfig = computeConfigAfterAction(
-    { type: 'edit', patch: { release: madeUpRelease } },
-    fleetConfig,
-  )
-  // 2. Replace the made-up name with the member's name.
-  const overrides = buildFleetMemberValues(renamedConfig.overrides, memberName)
-  const release = { ...renamedConfig.release, name: memberName, namespace: addVclusterPrefix(memberName) }
-  // `invalidText` is invalid YAML that the user is typing. It belongs to the fleet's file, and not to the
-  // member.
-  return { ...fleetConfig, cluster: renamedConfig.cluster, release, invalidText: null, overrides }
+  // 1. Build the template. It has a made-up release name, which no value contains by chance. The edit action
+  //    also puts that name into everything that depends on the release name.
+  const template = computeConfigAfterAction({ type: 'edit', patch: { release: madeUpRelease } }, fleetConfig)
+
+  // 2. Fill in the member's name for the made-up name.
+  const overrides = buildFleetMemberValues(template.overrides, memberName)
+  const release = { ...template.release, name: memberName, namespace: addVclusterPrefix(memberName) }
+  return {
+    ...fleetConfig,
+    // The edit action may have updated these facts about the cluster too.
+    cluster: template.cluster,
+    release,
+    // Invalid YAML that the user is typing belongs to the fleet's file, and not to the member.
+    invalidText: null,
+    overrides,
+  }
 }
 
 function removeFleet(config: Config): Config {
   const { fleet: _, ...clusterWithoutFleet } = config.cluster
   return { ...config, cluster: clusterWithoutFleet }
-}
-
-function resolveShownName(
-  { config, areOutputsReady }: WizardState,
-  selectedName: string,
-  defaultContent: DefaultFleetSelection,
-): string {
-  const memberNames = areOutputsReady ? listFleetNames(config) : []
-  if (memberNames.includes(selectedName)) return selectedName
-  if (defaultContent === 'first-member') return memberNames[0] ?? noMember
-  return noMember
 }

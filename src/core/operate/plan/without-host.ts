@@ -74,17 +74,19 @@ export function buildHostlessApplyBlocks(
 ): readonly RunbookBlock[] {
   const { deploymentMode } = input.runningRelease
   const installerId = input.installer.tool
-  // Each deployment mode has an installer with the same ID: `standalone` or `docker`. We have not tested the
-  // upgrade commands of these two, so a warning comes first. Another installer, such as vCluster Platform,
-  // gets no warning.
-  const hasUntestedUpgrade = installerId === deploymentMode
-  const needsWarning = hasUntestedUpgrade && changesVersion(change)
+  // Standalone and Docker each have an installer of their own, whose upgrade commands we have not tested. So
+  // a warning comes first. Another installer, such as vCluster Platform, gets no warning.
+  const usesStandaloneInstaller = deploymentMode === 'standalone' && installerId === 'standalone'
+  const usesDockerInstaller = deploymentMode === 'docker' && installerId === 'docker'
+  const needsWarning = (usesStandaloneInstaller || usesDockerInstaller) && changesVersion(change)
   // The usual commands for Standalone only replace the settings. A new version needs other commands.
   const isStandaloneUpgrade = installerId === 'standalone' && changesVersion(change)
-  const target = describeTarget(input, change.newRelease, filesAndVersion)
+  const commandArguments = collectCommandArguments(input, change.newRelease, filesAndVersion)
   return [
     ...(needsWarning ? [buildUntestedUpgradeWarning({ deploymentMode })] : []),
-    ...(isStandaloneUpgrade ? buildStandaloneUpgradeBlocks(target) : buildUsualApplyBlocks(input, target)),
+    ...(isStandaloneUpgrade
+      ? buildStandaloneUpgradeBlocks(commandArguments)
+      : buildUsualApplyBlocks(input, commandArguments)),
     runbookBlock.titledCommand(
       t`Check the service and its nodes`,
       buildHealthCheckCommands(input),
@@ -98,36 +100,51 @@ function changesVersion({ oldRelease, newRelease }: ReleaseChange): boolean {
 }
 
 /** Collects what the commands must name in order to install the new release. */
-function describeTarget(
+function collectCommandArguments(
   input: PlanInput,
   { catalog, overrides }: RenderedRelease,
   { valuesFile = 'values.yaml', overridingValuesFiles = [], chartVersionVariable }: FilesAndVersion,
 ) {
   const chart = { chartVersion: chartVersionVariable ?? catalog.chartVersion }
-  return { release: getPrintedNames(input), chart, overrides, valuesFile, overridingValuesFiles }
+  return { nameAndNamespace: getPrintedNames(input), chart, overrides, valuesFile, overridingValuesFiles }
 }
 
-type Target = ReturnType<typeof describeTarget>
+type CommandArguments = ReturnType<typeof collectCommandArguments>
 
-function buildStandaloneUpgradeBlocks(target: Target): readonly RunbookBlock[] {
-  const { release, chart, overrides, valuesFile, overridingValuesFiles } = target
+function buildStandaloneUpgradeBlocks(commandArguments: CommandArguments): readonly RunbookBlock[] {
+  const { nameAndNamespace, chart, overrides, valuesFile, overridingValuesFiles } = commandArguments
   const standaloneCommands = findHostlessInstaller(installerSupportById.standalone)
   // Standalone always has these commands. The check is only for the type.
   if (!standaloneCommands) return []
   const { steps: mergeSteps, file: mergedFile } = planStandaloneValuesFile(valuesFile, overridingValuesFiles)
-  const upgradeCommand = standaloneCommands.buildUpgradeCommand(release.name, chart, mergedFile, overrides)
+  const upgradeCommand = standaloneCommands.buildUpgradeCommand(
+    nameAndNamespace.name,
+    chart,
+    mergedFile,
+    overrides,
+  )
   return [
     ...convertInstallerStepsToBlocks(mergeSteps),
     runbookBlock.titledCommand(t`Install the new version`, upgradeCommand),
   ]
 }
 
-function buildUsualApplyBlocks(input: PlanInput, target: Target): readonly RunbookBlock[] {
-  const { release, chart, valuesFile, overridingValuesFiles } = target
+function buildUsualApplyBlocks(
+  input: PlanInput,
+  commandArguments: CommandArguments,
+): readonly RunbookBlock[] {
+  const { nameAndNamespace, chart, valuesFile, overridingValuesFiles } = commandArguments
   const installer = getInstallerForCommands(input)
   const { operations } = installerSupportById[installer.tool]
   return convertInstallerStepsToBlocks(
-    operations.apply({ installer, release, chart, file: valuesFile, overridingValuesFiles, isPaused: false }),
+    operations.apply({
+      installer,
+      release: nameAndNamespace,
+      chart,
+      file: valuesFile,
+      overridingValuesFiles,
+      isPaused: false,
+    }),
   )
 }
 
@@ -143,14 +160,18 @@ function findHostlessCluster(
   { catalog, overrides }: RenderedRelease,
 ): HostlessCluster | null {
   const config = { ...input.config, release: getPrintedNames(input) }
-  // The machines must be those of the running deployment mode, but `planMachines` has no parameter for the
-  // mode. It takes the mode from the installer: from that of `previous`, or else from `tool`. So we clear
-  // `previous`, and set `tool` to the installer that has the same ID as the mode.
-  const clusterWithRunningMode = {
-    ...config.cluster,
-    previous: null,
-    tool: input.runningRelease.deploymentMode,
-  }
-  const machines = planMachines({ ...config, cluster: clusterWithRunningMode, overrides })
+  const cluster = withDeploymentMode(config.cluster, input.runningRelease.deploymentMode)
+  const machines = planMachines({ cluster, release: config.release, overrides })
   return machines ? { config, catalog, machines } : null
+}
+
+/**
+ * Returns the facts about a cluster with another deployment mode. A config stores the mode as its installer,
+ * in `tool`. The installer of the `previous` release would take priority, so that release is removed.
+ */
+function withDeploymentMode(
+  cluster: PlanInput['config']['cluster'],
+  deploymentMode: RenderedRelease['deploymentMode'],
+): PlanInput['config']['cluster'] {
+  return { ...cluster, tool: deploymentMode, previous: null }
 }
