@@ -40,9 +40,7 @@ export function suggestNextCommand(
     return formatHostlessLogCommand(deploymentMode, clusterName ?? unknownNameWords.name)
   }
   const placeholderValues = resolveCommandPlaceholders(subject, cluster, evidence)
-  // The pasted text consists of sections, such as a command with its output. Take the kubectl context from
-  // the section with the error.
-  const pastedKubeContext = evidence.findSection(lineIndex ?? 0).command?.kubeContext
+  const pastedKubeContext = findPastedKubeContext(evidence, lineIndex)
   const commands = listTemplates(subject, placeholderValues, outputWithClusters, lineIndex).map(
     (template) =>
       fillCommandTemplate(template, placeholderValues, chooseKubeContext(template, pastedKubeContext)).text,
@@ -65,40 +63,28 @@ function resolveCommandPlaceholders(
   cluster: VirtualCluster | null,
   evidence: ParsedOutput,
 ): PlaceholderValues {
-  const namespace = findHostNamespace(subject, cluster, evidence)
-  const placeholderValues = resolvePlaceholderValues({ subject, cluster, namespace })
-
+  // A guess is too risky for a pod. If it is wrong, `kubectl describe pod` looks in the wrong namespace.
   const isClusterGuessed = cluster !== null && !subject.cluster
-  // `$POD` gets the name of the subject only if the subject is a pod.
-  const isSubjectPod = placeholderValues.POD === subject.name
-  // With a wrong guess, `kubectl describe pod` would look in the wrong namespace.
-  if (isClusterGuessed && isSubjectPod) return resolvePlaceholdersWithoutGuess(subject, cluster, evidence)
-  return placeholderValues
+  const isGuessTooRisky = isClusterGuessed && canCommandsNameAsPod(subject, cluster)
+
+  if (subject.isInsideVirtualCluster) {
+    // The commands run on the host cluster. There, the subject is in the namespace of its virtual cluster. We
+    // have no other source for that namespace, so even a risky guess has to do.
+    const namespace = cluster?.namespace
+    return resolvePlaceholderValues({ subject, cluster: isGuessTooRisky ? null : cluster, namespace })
+  }
+  if (isGuessTooRisky) {
+    const namespace = subject.namespace ?? findOnlyNamespace(evidence)
+    return resolvePlaceholderValues({ subject, cluster: null, namespace })
+  }
+  const namespace = subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(evidence)
+  return resolvePlaceholderValues({ subject, cluster, namespace })
 }
 
-function resolvePlaceholdersWithoutGuess(
-  pod: SubjectOfLine,
-  guessedCluster: VirtualCluster,
-  evidence: ParsedOutput,
-): PlaceholderValues {
-  // For a pod inside a virtual cluster, the guessed namespace is the only one that we have on the host
-  // cluster.
-  const namespace = pod.isInsideVirtualCluster
-    ? guessedCluster.namespace
-    : findHostNamespace(pod, null, evidence)
-  return resolvePlaceholderValues({ subject: pod, cluster: null, namespace })
-}
-
-/** Returns the namespace of the subject on the host cluster, where the commands run. */
-function findHostNamespace(
-  subject: SubjectOfLine,
-  cluster: VirtualCluster | null,
-  evidence: ParsedOutput,
-): string | undefined {
-  // On the host cluster, everything from inside a virtual cluster is in the namespace of that virtual
-  // cluster.
-  if (subject.isInsideVirtualCluster) return cluster?.namespace
-  return subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(evidence)
+/** Checks whether the subject is a pod, so that commands would have its name in place of `$POD`. */
+function canCommandsNameAsPod(subject: SubjectOfLine, cluster: VirtualCluster): boolean {
+  const { POD: podName } = resolvePlaceholderValues({ subject, cluster, namespace: undefined })
+  return podName === subject.name
 }
 
 const emptyListPattern = /^No resources found in (?<namespace>\S+) namespace/
@@ -110,6 +96,20 @@ function findOnlyNamespace({ sections, allLines }: ParsedOutput): string | undef
   const namespaces = new Set([...namespacesInCommands, ...emptyNamespaces])
   namespaces.delete(undefined)
   return namespaces.size === 1 ? [...namespaces][0] : undefined
+}
+
+/**
+ * Returns the kubectl context of the pasted command that has printed the error. Without an error, it returns
+ * the context of the command with which the pasted text starts.
+ */
+function findPastedKubeContext(
+  evidence: ParsedOutput,
+  errorLineIndex: number | undefined,
+): string | undefined {
+  const firstLineIndex = 0
+  // A "section" of the pasted text is one command with its output.
+  const section = evidence.findSection(errorLineIndex ?? firstLineIndex)
+  return section.command?.kubeContext
 }
 
 /**

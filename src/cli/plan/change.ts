@@ -33,17 +33,25 @@ import {
 import { buildSaveValuesBlocks } from './save-files.ts'
 import { getInputName } from '../read-input.ts'
 
-// Plans one change for `plan --from FILE --to FILE`: it works out the effects and the steps. The files of
-// `--from` are the "running side" of the change, and the files of `--to` are the "new side".
+// Plans one change for `plan --from FILE --to FILE`: it works out the effects and the steps. The input is a
+// `LoadedChange`, which has what was read from the files and the options:
+// - `runningSide` is read from the files of `--from`.
+// - `newSideAsWritten` is read from the files of `--to`.
+// - `newSideWithSetFlags` is the new side with the `--set` flags of `plan` applied.
 
 /**
- * The effects and steps of a change that upgrades the release, as opposed to replacing it with another
- * release.
+ * The result for a change that upgrades the release, as opposed to replacing it with another release. It
+ * inherits the effects and the steps, and adds what the report of the command line needs.
  */
-export interface ChangeDetails
-  extends PlannedChange, Pick<LoadedChange, 'newChartSupport' | 'assumed' | 'versionsFromComments'> {
+export interface ChangeDetails extends PlannedChange {
   readonly kind: 'change'
   readonly rows: readonly ChangedValueRow[]
+  /** How long the new chart version gets fixes. */
+  readonly newChartSupport: LoadedChange['newChartSupport']
+  /** Which of the running release's version, name and namespace neither the files nor the options give. */
+  readonly assumed: LoadedChange['assumed']
+  /** The chart versions that comments at the top of the files state. */
+  readonly versionsFromComments: LoadedChange['versionsFromComments']
   readonly warnings: readonly PlanReportWarning[]
   /** The file before and after the change; null unless both sides have a file, of the same kind. */
   readonly file: ChangedFile | null
@@ -56,17 +64,17 @@ interface RenderedNewValues {
   readonly requiredMigrations: readonly ValueChange[]
 }
 
-interface UpgradeAnalysis extends RenderedNewValues {
+interface PlannedUpgrade extends RenderedNewValues {
   readonly plan: Plan
   /** How the fields of the installer, such as those of a HelmRelease, differ between the two sides. */
   readonly installerReport: InstallerReport
 }
 
 export async function evaluateChange(change: LoadedChange): Promise<ChangeDetails> {
-  const runningRelease = change.runningRelease
-  const analysis = await planUpgrade(change)
-  const { plan, newRelease, installerReport } = analysis
-  const effects = listAllEffects(change, analysis)
+  const { runningRelease } = change
+  const upgrade = await planUpgrade(change)
+  const { plan, newRelease, installerReport } = upgrade
+  const effects = listAllEffects(change, upgrade)
   return {
     kind: 'change',
     name: change.config.release.name,
@@ -82,38 +90,42 @@ export async function evaluateChange(change: LoadedChange): Promise<ChangeDetail
     versionsFromComments: change.versionsFromComments,
     warnings: plan.findings.warnings,
     file: findChangedFile(change),
-    isHarmfulOrRejected: hasHarmOrRejection(analysis, effects),
+    isHarmfulOrRejected: hasHarmOrRejection(upgrade, effects),
   }
 }
 
 /** Plans the steps from the running release to the new one, through all chart versions between them. */
-export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis> {
+export async function planUpgrade(change: LoadedChange): Promise<PlannedUpgrade> {
   const { runningSide } = change
   const { before, after } = readInstallerInputs(change)
   const installerReport = compareInstallers(before, after)
   // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
   const newValues = mergeValuesThatFluxPreserves(before, after)
   const { newRelease, requiredMigrations } = renderNewValues(change, newValues)
-  const harmfulInstallerEffects = listInstallerFieldEffects(installerReport).filter(
-    ({ severity }) => severity === 'error',
-  )
+  // The new files can do harm even if the chart and the values are fine. They may lack the Namespace, so that
+  // Flux deletes it. Or they may change a field of the installer in a harmful way.
+  const harmfulFileEffects = [
+    ...listNamespaceLossEffects(change),
+    ...listInstallerFieldEffects(installerReport).filter(({ severity }) => severity === 'error'),
+  ]
 
   const plan = buildPlan({
     config: change.config,
     runningRelease: change.runningRelease,
     newRelease,
     chart: await loadUpgradeCharts(change),
+    // The encoders of Node.js, such as for Base64, render the chart faster than our own.
     fastEncodings: nodeJsEncodings,
     getLintEnvironment: createLintEnvironmentGetter(change, newRelease),
     installer: completeInstallerDetails(change),
     files: listFilesForPlanCommands(change),
-    // `assumed` lists the facts about the running release that neither the files nor the options give.
-    assumedReleaseFields: change.assumed.filter((field) => field !== 'version'),
+    // The commands get a placeholder for an unknown name or namespace, but not for an unknown version.
+    assumedReleaseFields: change.assumed.filter((fact) => fact === 'name' || fact === 'namespace'),
     hasLegacyValuesFormat: change.hasLegacyRunningValues,
     hasInstallerFile: runningSide.installer !== null && runningSide.file !== null,
     migrationMessages: requiredMigrations.map((migration) => migration.description),
     buildSaveFilesBlocks: buildSaveValuesBlocks,
-    harmfulFileEffects: [...listNamespaceLossEffects(change), ...harmfulInstallerEffects],
+    harmfulFileEffects,
   })
   return { plan, newRelease, requiredMigrations, installerReport }
 }
@@ -161,9 +173,9 @@ function createLintEnvironmentGetter(
 ): (release: RenderedRelease) => DeriveOptions {
   const { runningSide, newSideAsWritten, newSideWithSetFlags, team } = change
   const runningTeamPolicy = buildTeamPolicyForRelease(runningSide, { files: runningSide.sources, team })
-  // A comment accepts a finding at one place in a file. The `--set` flags move the place of a setting to the
-  // command line, so the settings are located with the flags applied. The comments come from the files as
-  // written.
+  // A comment at a setting accepts a finding about the value in the file, but not about a value from a
+  // `--set` flag. So we ask the side with the flags where each value is set, and read the comments from the
+  // files as written.
   const newTeamPolicy = buildTeamPolicyForRelease(newSideWithSetFlags, {
     files: newSideAsWritten.sources,
     team,
@@ -176,11 +188,8 @@ function createLintEnvironmentGetter(
   }
 }
 
-function listAllEffects(
-  change: LoadedChange,
-  { plan, newRelease }: UpgradeAnalysis,
-): readonly ChangeEffect[] {
-  const runningRelease = change.runningRelease
+function listAllEffects(change: LoadedChange, { plan, newRelease }: PlannedUpgrade): readonly ChangeEffect[] {
+  const { runningRelease } = change
   // The first path of a finding is its most relevant one.
   const invalidPaths = plan.findings.errors.flatMap(({ paths }) => paths.slice(0, 1))
   return [
@@ -196,7 +205,7 @@ function listAllEffects(
 const fixRunningValuesStepId = 'fix-running'
 
 function hasHarmOrRejection(
-  { plan, requiredMigrations, installerReport }: UpgradeAnalysis,
+  { plan, requiredMigrations, installerReport }: PlannedUpgrade,
   effects: readonly ChangeEffect[],
 ): boolean {
   return (

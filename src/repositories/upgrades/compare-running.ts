@@ -19,7 +19,7 @@ import { blockUnsafeUpgrade, clearMissingInstaller, runsOtherVersion } from './r
 //
 // We learn what runs from two independent sources:
 // - A "live dump" is saved output of kubectl or Helm among the user's files, such as the Secret of a release.
-// - The host facts have the version and the health of each running virtual cluster.
+// - The host facts have the health of each running virtual cluster, and its chart version (`chart`).
 
 /**
  * The command that prints a live dump: the Secrets with the version and the values of each virtual cluster.
@@ -43,36 +43,8 @@ export async function compareWithRunningClusters(
   facts: HostFacts | null,
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
-  const clusters = await compareWithLiveDumps(clustersInFiles ?? [], options)
-  const runningClusters = facts?.virtualClusters
-  if (!facts || !runningClusters) {
-    return clusters.map((cluster) => ({ ...cluster, runningHealth: null, driftDescription: null }))
-  }
-
-  const reassessedClusters = await reassessClustersWithVersionComment(clusters, {
-    ...options,
-    runningClusters,
-  })
-  const clustersWithoutFiles = await assessClustersWithoutFiles(runningClusters, clusters, options)
-  const allClusters = assignUniqueLabels([...reassessedClusters, ...clustersWithoutFiles])
-
-  const wereFilesRead = clustersInFiles !== null
-  return allClusters.map((cluster) => {
-    // An unused copy has the name of an installed cluster, but nothing installs the copy itself.
-    if (isUnusedCopy(cluster, clusters)) return cluster
-    const runningCluster = findRunningCluster(runningClusters, cluster)
-    if (!runningCluster)
-      return { ...cluster, runningHealth: null, driftDescription: t`in Git, but does not run` }
-    // The cluster runs, so something has installed it, even if we found no installer.
-    const installedCluster = clearMissingInstaller(cluster)
-    const runningVersion = runningCluster.chart
-    const runningHealth = getCurrentHealth(runningCluster, facts)
-    return {
-      ...blockUnsafeUpgrade(installedCluster, runningVersion, runningHealth),
-      runningHealth,
-      driftDescription: describeDrift(cluster, runningVersion, wereFilesRead),
-    }
-  })
+  const clustersWithDumps = await compareWithLiveDumps(clustersInFiles ?? [], options)
+  return compareWithHostFacts(clustersWithDumps, facts, options, { wereFilesRead: clustersInFiles !== null })
 }
 
 /** Merges each live dump in the list into the cluster that it describes. */
@@ -82,6 +54,41 @@ async function compareWithLiveDumps(
 ): Promise<readonly AssessedCluster[]> {
   if (!clusters.some(isLiveDump)) return clusters
   return assignUniqueLabels(await mergeLiveDumps(clusters, options))
+}
+
+async function compareWithHostFacts(
+  clustersInFiles: readonly AssessedCluster[],
+  facts: HostFacts | null,
+  options: AssessmentOptions,
+  { wereFilesRead }: { readonly wereFilesRead: boolean },
+): Promise<readonly AssessedCluster[]> {
+  const runningClusters = facts?.virtualClusters
+  if (!facts || !runningClusters) {
+    return clustersInFiles.map((cluster) => ({ ...cluster, runningHealth: null, driftDescription: null }))
+  }
+
+  const allClusters = assignUniqueLabels([
+    ...(await reassessClustersWithVersionComment(clustersInFiles, { ...options, runningClusters })),
+    ...(await assessClustersWithoutFiles(runningClusters, clustersInFiles, options)),
+  ])
+  return allClusters.map((cluster) => {
+    // Two files can define a cluster of the same name, while an installer uses only one of these files. The
+    // unused file says nothing about the cluster that runs under that name.
+    if (isUnusedCopy(cluster, clustersInFiles)) return cluster
+    const runningCluster = findRunningCluster(runningClusters, cluster)
+    if (!runningCluster)
+      return { ...cluster, runningHealth: null, driftDescription: t`in Git, but does not run` }
+
+    const { chart: runningVersion } = runningCluster
+    const runningHealth = getCurrentHealth(runningCluster, facts)
+    // The cluster runs, so something has installed it. We must no longer claim that it has no installer.
+    const correctedCluster = clearMissingInstaller(cluster)
+    return {
+      ...blockUnsafeUpgrade(correctedCluster, runningVersion, runningHealth),
+      runningHealth,
+      driftDescription: describeDrift(cluster, runningVersion, wereFilesRead),
+    }
+  })
 }
 
 /** Makes the labels unique again after clusters were added to a list or removed from it. */

@@ -32,8 +32,12 @@ import type { TextStatement } from '../../../core/text/go/template/syntax-tree.t
 // the template, gets a "marker": an invisible character that stands for a file and line.
 //
 // A value can carry a marker in two ways:
-// - A scalar is wrapped in a `MarkedValue`, until it is printed.
-// - A printed text contains its markers as characters.
+// - As a "wrapper": a scalar is inside a `MarkedValue`, until it is printed.
+// - As "marker characters": a printed text contains its markers.
+//
+// Markers would change the result of most template functions, such as `eq` or `len`. So we usually remove all
+// markers from the arguments, and mark the result afterwards. Some functions get special treatment, so that
+// the parts of their result keep markers of their own.
 
 /** Returns the marker for the line on which an offset of the template is written. */
 type TemplateMarkerLookup = (offset: number) => string
@@ -51,17 +55,83 @@ const noMarker = ''
 
 const toWordSet = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
+function findLastArgumentMarker(args: readonly unknown[]): string {
+  const markers = args.map((argument) => findMarkerInValue(argument as GoValue))
+  return markers.findLast((marker) => marker !== noMarker) ?? noMarker
+}
+
+/**
+ * Functions that never read the items of a list or map. For speed, we do not remove the markers from those
+ * items.
+ */
+const shallowFunctions = toWordSet('empty kindIs kindOf len not typeIs typeIsLike typeOf')
+
+/**
+ * Makes the usual call: the function runs without markers, and its whole result gets the marker of the last
+ * marked argument. The last argument is the piped one: in `.Values.name | trunc 63`, it is `.Values.name`.
+ */
+function callAndMarkResult({ name, args, invoke }: FunctionCall): GoValue {
+  const marker = findLastArgumentMarker(args)
+  const unmarkedArgs = shallowFunctions.has(name)
+    ? args.map(removeTopLevelMarkers)
+    : args.map(removeAllMarkers)
+  const result = invoke(unmarkedArgs)
+  return marker === noMarker ? result : markAllScalars(result, marker)
+}
+
 /** Functions that return their arguments, or parts of them, unchanged. */
 const passThroughFunctions = toWordSet(
   `append coalesce compact concat deepCopy default dict first get initial last list merge mergeOverwrite omit pick pluck prepend push
   required rest reverse set slice ternary tuple unset values`,
 )
+
+/**
+ * Calls a pass-through function, such as `default`. The arguments keep their wrappers, so the result has
+ * these wrappers too. We remove the wrapper only if a parameter needs a certain type, such as the string key
+ * of `set`.
+ */
+function callPassThrough({ args, invoke }: FunctionCall, goFunction: GoFunction): GoValue {
+  const acceptedArgs = args.map((argument, index) => {
+    const parameterType = goFunction.parameters[index] ?? goFunction.restParameterType ?? 'any'
+    return parameterType === 'any' ? argument : unwrapMarkedValue(argument)
+  })
+  return invoke(acceptedArgs)
+}
+
 /** Functions that look up keys in a list or map. The item that they find has its own marker. */
 const lookupFunctions = toWordSet('dig index')
-/** Functions that keep the lines of the text in their last argument, and so the markers in it. */
+/** Functions that keep the lines of the text in their last argument, and so its marker characters. */
 const layoutFunctions = toWordSet('indent nindent replace trim trimAll trimPrefix trimSuffix')
-/** Functions that do not look into lists and maps, so that the markers in there can stay. */
-const shallowFunctions = toWordSet('empty kindIs kindOf len not typeIs typeIsLike typeOf')
+
+/** Removes the wrapper of each argument before the call. The markers inside texts, lists and maps stay. */
+function callWithoutWrappers({ args, invoke }: FunctionCall): GoValue {
+  return invoke(args.map(unwrapMarkedValue))
+}
+
+/**
+ * Calls `include` or `tpl`. An output of one line, such as a name, is treated as a scalar and gets a wrapper.
+ * In a longer output, each line keeps its own marker.
+ */
+function callNestedTemplate(call: FunctionCall): GoValue {
+  const argumentMarker = findLastArgumentMarker(call.args)
+  const output = formatGoValue(callWithoutWrappers(call))
+  const isSingleLine = !output.trim().includes('\n')
+  if (isSingleLine) {
+    const outputMarker = findMarkerInText(output)
+    return new MarkedValue(stripMarkers(output), outputMarker === noMarker ? argumentMarker : outputMarker)
+  }
+  // The template of `tpl` comes from the values, so its literal lines have no markers yet.
+  if (call.name === 'tpl' && argumentMarker !== noMarker) return markUnmarkedLines(output, argumentMarker)
+  return output
+}
+
+/** Sorts a list here instead of in the real function, so that each item keeps its own marker. */
+function callSortAlpha(call: FunctionCall): GoValue {
+  const [list] = call.args as readonly GoValue[]
+  if (!isGoList(list)) return callAndMarkResult(call)
+  return list.toSorted((a, b) => compareUtf8Bytes(formatGoValue(a), formatGoValue(b)))
+}
+
 /** Matches `toYaml`, `toJson`, `toPrettyJson` and the like. */
 const serializerNamePattern = /^to(?:Yaml|\w*Json)$/
 
@@ -175,63 +245,4 @@ function removeMustPrefix(functionName: string): string {
 
 function isMarkedText(value: unknown): value is string {
   return typeof value === 'string' && hasMarker(value)
-}
-
-/**
- * Calls a function that returns its arguments, such as `default`. An argument of any type keeps its
- * `MarkedValue`, which so reaches the result. An argument that must have a certain type, such as the string
- * key of `set`, is taken out of its wrapper.
- */
-function callPassThrough({ args, invoke }: FunctionCall, goFunction: GoFunction): GoValue {
-  const acceptedArgs = args.map((argument, index) => {
-    const parameterType = goFunction.parameters[index] ?? goFunction.restParameterType ?? 'any'
-    return parameterType === 'any' ? argument : unwrapMarkedValue(argument)
-  })
-  return invoke(acceptedArgs)
-}
-
-/** Takes every argument out of its `MarkedValue`. The markers inside texts, lists and maps stay. */
-function callWithoutWrappers({ args, invoke }: FunctionCall): GoValue {
-  return invoke(args.map(unwrapMarkedValue))
-}
-
-/**
- * Calls `include` or `tpl`. An output of one line, such as a name, is treated as a scalar and gets wrapped.
- * In a longer output, each line keeps its own marker.
- */
-function callNestedTemplate(call: FunctionCall): GoValue {
-  const argumentMarker = findLastArgumentMarker(call.args)
-  const output = formatGoValue(callWithoutWrappers(call))
-  const isSingleLine = !output.trim().includes('\n')
-  if (isSingleLine) {
-    const outputMarker = findMarkerInText(output)
-    return new MarkedValue(stripMarkers(output), outputMarker === noMarker ? argumentMarker : outputMarker)
-  }
-  // The template of `tpl` comes from the values, so its literal lines have no markers yet.
-  if (call.name === 'tpl' && argumentMarker !== noMarker) return markUnmarkedLines(output, argumentMarker)
-  return output
-}
-
-/** Sorts a list here instead of in the real function, so that each item keeps its own marker. */
-function callSortAlpha(call: FunctionCall): GoValue {
-  const [list] = call.args as readonly GoValue[]
-  if (!isGoList(list)) return callAndMarkResult(call)
-  return list.toSorted((a, b) => compareUtf8Bytes(formatGoValue(a), formatGoValue(b)))
-}
-
-/**
- * Handles any other call: the function runs without markers, and its whole result gets the marker of the last
- * marked argument. The last argument is the piped one: in `.Values.name | trunc 63`, it is `.Values.name`.
- */
-function callAndMarkResult({ name, args, invoke }: FunctionCall): GoValue {
-  const marker = findLastArgumentMarker(args)
-  // A shallow function never sees the markers inside a list or map, so we save the work of removing them.
-  const removeMarkers = shallowFunctions.has(name) ? removeTopLevelMarkers : removeAllMarkers
-  const result = invoke(args.map((argument) => removeMarkers(argument)))
-  return marker === noMarker ? result : markAllScalars(result, marker)
-}
-
-function findLastArgumentMarker(args: readonly unknown[]): string {
-  const markers = args.map((argument) => findMarkerInValue(argument as GoValue))
-  return markers.findLast((marker) => marker !== noMarker) ?? noMarker
 }

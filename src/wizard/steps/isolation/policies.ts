@@ -31,6 +31,18 @@ const quotaPath = 'policies.resourceQuota'
 export const limitRangePath = 'policies.limitRange'
 export const podSecurityPath = 'policies.podSecurityStandard'
 
+/** Checks whether the chart creates the quota or the LimitRange. `enabled` may be a boolean or a text. */
+function doesChartCreatePolicy(values: JsonObject, policyPath: string): boolean {
+  const readEnabled = (path: string) => getDottedValue(values, `${path}.enabled`) ?? null
+  const isEitherEnabled = [quotaPath, limitRangePath]
+    .map(readEnabled)
+    .some((value) => value === true || value === 'true')
+  if (!isEitherEnabled) return false
+  // A search in the JSON finds both spellings: the boolean `false` and the text `"false"`.
+  const isExplicitlyDisabled = JSON.stringify(readEnabled(policyPath)).includes('false')
+  return !isExplicitlyDisabled
+}
+
 export const hasQuota: ConfigCondition = (_, { effectiveValues }) =>
   doesChartCreatePolicy(effectiveValues, quotaPath)
 export const hasLimitRangePolicy: ConfigCondition = (_, { effectiveValues }) =>
@@ -42,102 +54,6 @@ export const hasNetworkIsolation: ConfigCondition = (_, { effectiveValues }) =>
 export function readPodSecurityLevel({ effectiveValues }: DerivedView): 'baseline' | 'restricted' | null {
   const level = getDottedValue(effectiveValues, podSecurityPath)
   return level === 'baseline' || level === 'restricted' ? level : null
-}
-
-export const quotaSwitch = defineSwitch(
-  {
-    questionId: 'quota',
-    paths: [`${quotaPath}.enabled`],
-    title: 'Quota',
-    help: 'Caps the total requests of all pods.',
-  },
-  hasQuota,
-  buildQuotaSwitchEdits,
-)
-
-// An updater gets the form before and after a change, and returns the new overrides. It builds the required
-// values for both states, and writes what differs. It never overwrites a value that the user has set.
-const updateQuotaForPods = createRequiredValuesUpdater(buildQuotaForPods)
-const updateQuotaForServices = createRequiredValuesUpdater(buildQuotaForServices)
-
-/** Runs both updaters. The second one starts from the overrides that the first one has returned. */
-function updateQuota(before: FormState, after: FormState): JsonObject {
-  const overrides = updateQuotaForPods(before, after)
-  const afterFirstUpdate = { ...after, config: { ...after.config, overrides } }
-  return updateQuotaForServices(before, afterFirstUpdate)
-}
-
-export const quotaSetUp: SetUp = {
-  question: quotaSwitch,
-  ownedPaths: [quotaPath],
-  updateAfterChange: updateQuota,
-}
-
-export const limitRangeSwitch = defineSwitch(
-  {
-    questionId: 'default-limits',
-    paths: [`${limitRangePath}.enabled`],
-    title: 'Default requests and limits',
-    help: 'For containers that set none. A quota needs them.',
-  },
-  hasLimitRangePolicy,
-  buildLimitRangeSwitchEdits,
-)
-
-export const limitRangeSetUp: SetUp = {
-  question: limitRangeSwitch,
-  ownedPaths: [limitRangePath],
-  updateAfterChange: createRequiredValuesUpdater(computeAddedContainerLimits),
-}
-
-export const networkIsolationSwitch = defineSwitch(
-  {
-    questionId: 'network-isolation',
-    paths: [`${networkPolicyPath}.enabled`],
-    title: 'Network isolation',
-    help: 'Blocks other namespaces and private networks.',
-  },
-  hasNetworkIsolation,
-  buildNetworkSwitchEdits,
-)
-
-const ownsEveryItem = (): boolean => true
-
-export const networkIsolationSetUp: SetUp = {
-  question: networkIsolationSwitch,
-  ownedPaths: [networkPolicyPath],
-  // All items in the lists of network rules belong to this set-up.
-  ownsItemByListPath: Object.fromEntries(networkRuleListPaths.map((path) => [path, ownsEveryItem])),
-  updateAfterChange: updateNetworkPolicy,
-}
-
-/**
- * Returns the container limits that the wizard adds to the control plane and etcd. Without these limits,
- * their containers would get the defaults of the LimitRange.
- */
-export function computeAddedContainerLimits({ config, view }: FormState): JsonObject {
-  if (!hasLimitRangePolicy(config, view)) return {}
-  // The result has the limits that are missing, and those that the wizard has added earlier, so that the
-  // wizard can update or remove them. An existing limit counts as added if it has exactly the value that the
-  // wizard would write, and passes this test.
-  const isAddedAfterStart = (limitPath: Path): boolean => {
-    // In a file that the user has brought, all limits count as the user's.
-    const beganWithStartingPoint = config.start.presetId !== null
-    return beganWithStartingPoint && differsFromStartingPoint(config, limitPath)
-  }
-  return buildControlPlaneLimits(view.effectiveValues, isAddedAfterStart)
-}
-
-/** Checks whether the chart creates the quota or the LimitRange. `enabled` may be a boolean or a text. */
-function doesChartCreatePolicy(values: JsonObject, policyPath: string): boolean {
-  const readEnabled = (path: string) => getDottedValue(values, `${path}.enabled`) ?? null
-  const isEitherEnabled = [quotaPath, limitRangePath]
-    .map(readEnabled)
-    .some((value) => value === true || value === 'true')
-  if (!isEitherEnabled) return false
-  // This is looser than the test above: the boolean `false` counts, and so does any text with "false" in it.
-  const isExplicitlyDisabled = JSON.stringify(readEnabled(policyPath)).includes('false')
-  return !isExplicitlyDisabled
 }
 
 function hasSettingsBesidesEnabled(overrides: JsonObject, policyPath: string): boolean {
@@ -161,6 +77,19 @@ function buildDisableEdit(policyPath: string): Edit {
   return buildSetOrUnsetEdit(policyPath, { enabled: false })
 }
 
+// The quota
+
+export const quotaSwitch = defineSwitch(
+  {
+    questionId: 'quota',
+    paths: [`${quotaPath}.enabled`],
+    title: 'Quota',
+    help: 'Caps the total requests of all pods.',
+  },
+  hasQuota,
+  buildQuotaSwitchEdits,
+)
+
 /**
  * Turning the quota on also turns on the LimitRange. Turning the quota off also removes the LimitRange,
  * unless the user has changed its settings.
@@ -172,6 +101,57 @@ function buildQuotaSwitchEdits({ config, view }: FormState, isOn: boolean): read
   if (shouldKeepLimitRange) return [buildDisableEdit(quotaPath), buildEnableEdit(limitRangePath)]
   return [buildRemoveEdit(quotaPath), buildRemoveEdit(limitRangePath)]
 }
+
+/**
+ * Returns the values that make room in the quota for the virtual cluster's own pods. They are empty without a
+ * quota, and null (unknown) while the chart is not rendered.
+ */
+function buildQuotaForPods({ config, view }: FormState): JsonObject | null {
+  if (!hasQuota(config, view)) return {}
+  if (view.manifests.length === 0) return null
+  return buildRaisedQuota(computeOwnQuotaUsage({ config, view }))
+}
+
+/** Returns the values that make room in the quota for the Services of nodes, and for node ports. */
+function buildQuotaForServices({ config, view }: FormState): JsonObject {
+  if (!hasQuota(config, view)) return {}
+  const nodeCount = config.host?.nodes?.length ?? config.cluster.nodes
+  const serviceUsage = computeNodeServiceQuotaUsage(view.effectiveValues, nodeCount)
+  const nodePortUsage = computeNodePortQuotaUsage(view.effectiveValues)
+  return buildRaisedQuota(new Map([...serviceUsage, ...nodePortUsage]))
+}
+
+// An updater gets the form before and after a change, and returns the new overrides. It calls the given
+// function for both states, and writes the values that differ. It never overwrites a value that the user has
+// set.
+const updateQuotaForPods = createRequiredValuesUpdater(buildQuotaForPods)
+const updateQuotaForServices = createRequiredValuesUpdater(buildQuotaForServices)
+
+/** Runs both updaters. The second one starts from the overrides that the first one has returned. */
+function updateQuota(before: FormState, after: FormState): JsonObject {
+  const overrides = updateQuotaForPods(before, after)
+  const afterFirstUpdate = { ...after, config: { ...after.config, overrides } }
+  return updateQuotaForServices(before, afterFirstUpdate)
+}
+
+export const quotaSetUp: SetUp = {
+  question: quotaSwitch,
+  ownedPaths: [quotaPath],
+  updateAfterChange: updateQuota,
+}
+
+// The LimitRange
+
+export const limitRangeSwitch = defineSwitch(
+  {
+    questionId: 'default-limits',
+    paths: [`${limitRangePath}.enabled`],
+    title: 'Default requests and limits',
+    help: 'For containers that set none. A quota needs them.',
+  },
+  hasLimitRangePolicy,
+  buildLimitRangeSwitchEdits,
+)
 
 /**
  * Turns the LimitRange on or off, and leaves the quota as it is. The chart couples the two policies, so the
@@ -194,27 +174,49 @@ function buildLimitRangeSwitchEdits({ config, view }: FormState, isOn: boolean):
   return [quotaEdit, buildRemoveEdit(limitRangePath)]
 }
 
-function buildNetworkSwitchEdits(_: FormState, isOn: boolean): readonly Edit[] {
-  return [isOn ? buildEnableEdit(networkPolicyPath) : buildRemoveEdit(networkPolicyPath)]
+/**
+ * Returns the container limits that the wizard adds to the control plane and etcd. Without these limits,
+ * their containers would get the defaults of the LimitRange. The result includes the limits that the wizard
+ * has added earlier, but no limit of the user.
+ */
+export function computeAddedContainerLimits({ config, view }: FormState): JsonObject {
+  if (!hasLimitRangePolicy(config, view)) return {}
+  return buildControlPlaneLimits(view.effectiveValues, (limitPath) =>
+    canWizardHaveAddedLimit(config, limitPath),
+  )
 }
 
 /**
- * Returns the values that make room in the quota for the virtual cluster's own pods. They are empty without a
- * quota, and null (unknown) while the chart is not rendered.
+ * Rules out the limits that may have been there from the start: all limits in a file that the user has
+ * brought, and the limits of the starting point.
  */
-function buildQuotaForPods({ config, view }: FormState): JsonObject | null {
-  if (!hasQuota(config, view)) return {}
-  if (view.manifests.length === 0) return null
-  return buildRaisedQuota(computeOwnQuotaUsage({ config, view }))
+function canWizardHaveAddedLimit(config: FormState['config'], limitPath: Path): boolean {
+  const hasUserBroughtFile = config.start.presetId === null
+  if (hasUserBroughtFile) return false
+  return differsFromStartingPoint(config, limitPath)
 }
 
-/** Returns the values that make room in the quota for the Services of nodes, and for node ports. */
-function buildQuotaForServices({ config, view }: FormState): JsonObject {
-  if (!hasQuota(config, view)) return {}
-  const nodeCount = config.host?.nodes?.length ?? config.cluster.nodes
-  const serviceUsage = computeNodeServiceQuotaUsage(view.effectiveValues, nodeCount)
-  const nodePortUsage = computeNodePortQuotaUsage(view.effectiveValues)
-  return buildRaisedQuota(new Map([...serviceUsage, ...nodePortUsage]))
+export const limitRangeSetUp: SetUp = {
+  question: limitRangeSwitch,
+  ownedPaths: [limitRangePath],
+  updateAfterChange: createRequiredValuesUpdater(computeAddedContainerLimits),
+}
+
+// Network isolation
+
+export const networkIsolationSwitch = defineSwitch(
+  {
+    questionId: 'network-isolation',
+    paths: [`${networkPolicyPath}.enabled`],
+    title: 'Network isolation',
+    help: 'Blocks other namespaces and private networks.',
+  },
+  hasNetworkIsolation,
+  buildNetworkSwitchEdits,
+)
+
+function buildNetworkSwitchEdits(_: FormState, isOn: boolean): readonly Edit[] {
+  return [isOn ? buildEnableEdit(networkPolicyPath) : buildRemoveEdit(networkPolicyPath)]
 }
 
 /**
@@ -241,4 +243,17 @@ function listRequiredLists({ config, view }: FormState): readonly RequiredNetwor
     { chartMinor: chart, platform: cluster.platform, releaseNamespace: release.namespace },
     view.effectiveValues,
   )
+}
+
+// Several set-ups can share a list, such as a list of flags. So a set-up has a test for each of its lists,
+// which says whether an item belongs to the set-up. In the lists of network rules, every item belongs to
+// network isolation.
+const acceptEveryItem = (): boolean => true
+const itemTestsByListPath = Object.fromEntries(networkRuleListPaths.map((path) => [path, acceptEveryItem]))
+
+export const networkIsolationSetUp: SetUp = {
+  question: networkIsolationSwitch,
+  ownedPaths: [networkPolicyPath],
+  ownsItemByListPath: itemTestsByListPath,
+  updateAfterChange: updateNetworkPolicy,
 }

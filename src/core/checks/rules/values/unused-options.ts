@@ -9,8 +9,11 @@ import { type SwitchedSection, getSwitchPath } from '../../engine/switched-secti
 import { listDisabledSections } from './disabled-sections.ts'
 
 // Many sections of the values have a switch (`enabled`), and their other settings do nothing while it is off.
-// These rules report settings that the user changed in such a section without turning it on. The first rule
-// covers the ordinary sections, and the second rule covers the sections of the distributions.
+// These rules report settings that the user changed in such a section without turning it on.
+//
+// Each section is assigned to one rule. The second rule gets the sections of the distributions, and the first
+// rule gets the ordinary sections. `listDisabledSections` takes the ID of a rule, and returns only the
+// sections of that rule.
 
 // Data for the examples of the rules.
 const threeMembers = { statefulSet: { highAvailability: { replicas: 3 } } }
@@ -41,13 +44,19 @@ export const disabledSectionSettingsRule: Rule = {
       ruleExample.controlPlane({ serviceMonitor: { labels: { release: 'prometheus' } } }),
     ],
     good: [
+      // Enabling the LimitRange also enables the quota.
       ruleExample.policies({ resourceQuota: { quota }, limitRange: { enabled: true } }),
       ruleExample.policies({ resourceQuota: { enabled: false, quota } }),
+      // This value is the chart default, so the user has changed nothing.
       ruleExample.policies({ resourceQuota: { quota: { 'count/pods': 20 } } }),
+      // `selector.labels` works even while its section is off.
       syncFromHostExample({ nodes: { selector: { labels: { pool: 'a' } } } }),
       ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true, ...threeMembers } } }),
+      // With the default store, the control plane has a volume claim.
       ruleExample.statefulSet(largerClaim),
+      // Even without an Ingress, `host` is added to the certificate.
       ruleExample.controlPlane({ ingress: { host: 'a.example.com' } }),
+      // An empty map configures nothing.
       syncFromHostExample({ storageClasses: { selector: { matchLabels: {} } } }),
     ],
   },
@@ -58,7 +67,9 @@ export const otherDistroSettingsRule: Rule = {
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   versions: { to: '0.32' },
+  // If the values enable several distributions, we cannot tell which one runs.
   hiddenIfSeveralEnabled: 'distributions',
+  // Both rules would report the same fault, so only this one is shown.
   hidesAllFindingsOf: ['distro-none-enabled'],
   title: 'Settings for a distribution that does not run',
   why: 'Only the section of the enabled distribution is read, or that of k8s if none is enabled. To keep the settings for later, set enabled to false.',
@@ -73,7 +84,9 @@ export const otherDistroSettingsRule: Rule = {
     good: [
       ruleExample.distro({ k3s: { enabled: true, extraArgs } }),
       ruleExample.distro({ k3s: { enabled: false, extraArgs } }),
+      // The distribution that runs, k8s, has resources of its own.
       ruleExample.distro({ k3s: { resources }, k8s: { resources } }),
+      // A registry is often set for all distributions alike, so it is no sign of a mistake.
       ruleExample.distro({ k3s: { image: { registry: 'registry.example.com' } } }),
     ],
   },
