@@ -7,9 +7,9 @@ import { hasKnownPodName, hasKnownReleaseName } from './template-words.ts'
 // A template has these placeholders. `names` holds their values, such as `names.VC` for `$VC`.
 // - `$VC` is the release name, and `$NS` its namespace.
 // - `$ETCD` is the StatefulSet that runs etcd.
-// - `$VC-0` is any pod of the control plane, and `$ETCD-0` any pod of etcd.
+// - `$VC-0` is the first pod of the control plane, and `$ETCD-0` the first pod of etcd. A template uses them
+//   when any pod of that component will do.
 // - `$POD` is the faulty pod.
-// - `$MEMBER` is the pod of the control plane or of etcd on which a repair works.
 
 /**
  * A template about one pod, in parts: `kubectl logs $POD --tail=50` has the verb `logs`, the placeholder
@@ -108,17 +108,19 @@ function canUseFaultyPod(
 ): boolean {
   if (!hasKnownPodName(names)) return false
   if (podPlaceholder === '$POD') return true
-  // If the faulty pod belongs to the control plane or to etcd, it is also the pod on which a repair works.
-  // Otherwise, `$MEMBER` is some other pod.
-  const isFaultInControlPlaneOrEtcd = names.MEMBER === names.POD
-  return isFaultInControlPlaneOrEtcd && names.podComponent === component
+  if (names.podComponent !== component) return false
+  // `podComponent` may be a guess, because a pod whose role is unknown is taken for the control plane.
+  // `names.MEMBER` is no guess. It is the faulty pod if that pod is known to belong to the control plane or
+  // to etcd, and otherwise the first pod of the release.
+  const isComponentCertain = names.MEMBER === names.POD
+  return isComponentCertain
 }
 
 /** `kubectl exec` takes no selector. But it does take a Service, and then picks one of its pods. */
 function rewriteExecCommand(template: string, { rest }: PodCommand, component: FaultyComponent): string {
   if (component === 'control-plane') return `kubectl exec service/$VC${rest}`
-  // Deployed etcd always is a StatefulSet, so the pod `$ETCD-0` exists. For CoreDNS and workloads, `$POD`
-  // stays for the user to fill in.
+  // Deployed etcd always is a StatefulSet, so its first pod `$ETCD-0` exists and needs no rewriting. For
+  // CoreDNS and workloads, `$POD` stays for the user to fill in.
   return template
 }
 

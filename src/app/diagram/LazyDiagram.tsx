@@ -27,10 +27,11 @@ interface LazyDiagramProps {
 }
 
 export function LazyDiagram({ isOnlyForNarrowScreens = false }: LazyDiagramProps): React.ReactNode {
+  // The build renders this component into the HTML of the page (SSR). When React hydrates that HTML in the
+  // browser, `useId` returns the same ID as in the build. So the slot is already in the document then.
   const slotId = useId()
-  // Only a slot that came with the page has the static HTML. A diagram that is mounted later, such as after a
-  // change of tab, must not render a slot, because it would be empty. During the build (SSR), the slot is
-  // always rendered.
+  // A diagram that is mounted later, such as after a change of tab, gets a new ID and finds no slot. It must
+  // not render one, because that slot would be empty.
   const [isSlotInPage] = useState(() => import.meta.env.SSR || document.getElementById(slotId) !== null)
   // The width of the screen is watched only if it matters.
   const isNarrowScreen = useIsNarrowScreen({ isEnabled: isOnlyForNarrowScreens })
@@ -58,14 +59,18 @@ interface StaticDiagramSlotProps {
 }
 
 /**
- * Holds the static HTML. It is a fieldset, because that can disable all buttons inside.
- *
- * Every element of the page that shows precomputed results has the attribute `data-first-verdict`. The value
- * of the attribute says how a slot is filled:
- * - `picture`: the build draws the diagram into this slot.
- * - `copy`: in the browser, a script in `index.html` copies the diagram from the other slot.
+ * The attributes by which other code finds a slot in order to fill it. The "first verdict" is the page's name
+ * for the results that the build has computed for the initial values.
  */
+const slotMarkers = {
+  /** The build draws the diagram into the element with this marker. */
+  original: { 'data-first-verdict': 'picture' },
+  /** In the browser, a script in `index.html` copies the original into the element with this marker. */
+  copy: { 'data-first-verdict': 'copy' },
+}
+
+/** Holds the static HTML. It is a fieldset, because that can disable all buttons inside. */
 function StaticDiagramSlot({ id, isOnlyForNarrowScreens }: StaticDiagramSlotProps): React.JSX.Element {
-  const fillMethod = isOnlyForNarrowScreens ? 'copy' : 'picture'
-  return <fieldset id={id} disabled data-first-verdict={fillMethod} {...propsToKeepChildren} />
+  const marker = isOnlyForNarrowScreens ? slotMarkers.copy : slotMarkers.original
+  return <fieldset id={id} disabled {...marker} {...propsToKeepChildren} />
 }

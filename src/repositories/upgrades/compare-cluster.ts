@@ -4,26 +4,20 @@ import type { InstallerComparison } from '../fields/installer-comparison.ts'
 import { emptyInstallerReport, type InstallerReport } from '../fields/installer-report.ts'
 import { type IdentityChange, compareIdentities } from './identity.ts'
 import type { ClusterSnapshot } from './repository-snapshot.ts'
+import {
+  haveSameUnevaluatedCode,
+  haveSameUnreadableSources,
+  listChangedEncryptedNames,
+} from './unreadable-changes.ts'
 
 // Compares one virtual cluster before and after a change of its repository. A "gap" is a part of the
 // repository that we cannot evaluate, and that may hide a virtual cluster or some of its values.
 
-/**
- * Tells whether the repository has an installer, such as a HelmRelease, for a virtual cluster:
- * - `found`: it has one.
- * - `missing`: it has none. For example, the values file exists, but the HelmRelease is commented out.
- * - `unknown`: a gap may contain the installer. The snapshot is then not fully evaluated.
- */
-function getInstallerState({ isInstallerFound }: ClusterSnapshot): 'found' | 'missing' | 'unknown' {
-  if (isInstallerFound === null) return 'unknown'
-  return isInstallerFound ? 'found' : 'missing'
-}
-
 /** The reason why the effect of a change on a virtual cluster is unknown. */
 export type UnknownReason =
-  // The repository is not fully evaluated before the change.
+  // A gap makes our picture of the cluster incomplete before the change.
   | 'old-state'
-  // The repository is not fully evaluated after the change.
+  // A gap makes our picture of the cluster incomplete after the change.
   | 'new-state'
   // The text of an encrypted value changes.
   | 'encrypted'
@@ -62,6 +56,12 @@ export interface GapUncertainty {
 }
 
 /**
+ * A snapshot is "incomplete" if a gap may contain the installer of the cluster, such as its HelmRelease. We
+ * then cannot tell whether there is an installer, so `isInstallerFound` is null.
+ */
+const isIncomplete = ({ isInstallerFound }: ClusterSnapshot): boolean => isInstallerFound === null
+
+/**
  * Compares a virtual cluster with its successor, which is null if there is none. Returns no change if the
  * cluster stays as it is, and a removal and an addition if it is replaced.
  * @param predictOwnerLoss predicts what happens to the cluster if it loses an "owner": an object that applies
@@ -74,55 +74,68 @@ export function compareClusterSnapshots(
   predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
 ): readonly ClusterChange[] {
   if (!after) return [reportRemovedCluster(before, uncertainty)]
-  const oldState = getInstallerState(before)
-  const newState = getInstallerState(after)
-  if (oldState === 'found' && newState === 'missing') return [reportRemovedCluster(before, uncertainty)]
-  if (oldState === 'missing' && newState === 'found') return [reportAddedCluster(after, uncertainty)]
 
-  // If only one snapshot is fully evaluated, comparing the two would show changes that nobody made. So we
-  // ignore the incomplete snapshot, and say that a gap may hide the cluster there. The user then sees a
-  // change with an unknown effect, and not a real removal or addition.
-  if (oldState !== 'unknown' && newState === 'unknown')
-    return [reportRemovedCluster(before, { mayBeHiddenAfter: true })]
-  if (oldState === 'unknown' && newState !== 'unknown')
-    return [reportAddedCluster(after, { mayBeHiddenBefore: true })]
+  // 1. If only one snapshot is incomplete, comparing the two would show changes that nobody made. So we
+  //    report only the complete snapshot, and say that the other side is unknown.
+  if (isIncomplete(after) && !isIncomplete(before))
+    return [{ ...createRemoval(before), unknownReasons: ['new-state'] }]
+  if (isIncomplete(before) && !isIncomplete(after))
+    return [{ ...createAddition(after), unknownReasons: ['old-state'] }]
 
-  // With another name, namespace or host cluster, the tool installs a different release.
+  // 2. A cluster exists only with its installer. For example, commenting out the HelmRelease removes the
+  //    cluster, even if its values file stays.
+  const losesInstaller = before.isInstallerFound === true && after.isInstallerFound === false
+  if (losesInstaller) return [reportRemovedCluster(before, uncertainty)]
+  const gainsInstaller = before.isInstallerFound === false && after.isInstallerFound === true
+  if (gainsInstaller) return [reportAddedCluster(after, uncertainty)]
+
+  // 3. With another name, namespace or host cluster, the installer creates a different release.
   const identityChanges = compareIdentities(before.identity, after.identity)
-  if (identityChanges.length > 0) {
-    const removal = reportRemovedCluster(before, { mayBeHiddenAfter: false })
-    const addition = reportAddedCluster(after, { mayBeHiddenBefore: false })
-    // If the snapshots are not fully evaluated, the differences may come from gaps, and are not listed.
-    const areBothIncomplete = oldState === 'unknown' && newState === 'unknown'
-    const certainIdentityChanges = areBothIncomplete ? [] : identityChanges
-    return [{ ...removal, identityChanges: certainIdentityChanges }, addition]
-  }
+  if (identityChanges.length > 0) return reportReplacement(before, after, identityChanges)
 
+  // 4. The release stays, and may be updated.
   const update = reportUpdate(before, after, uncertainty, predictOwnerLoss)
   return update ? [update] : []
 }
 
-/** Reports a cluster without a snapshot before the change. It is added, unless a gap hid it. */
+/** Reports a cluster that seems to be new. The addition is marked as unknown if a gap makes it uncertain. */
 export function reportAddedCluster(
-  cluster: ClusterSnapshot,
+  after: ClusterSnapshot,
   { mayBeHiddenBefore }: Pick<GapUncertainty, 'mayBeHiddenBefore'>,
 ): ClusterChange {
-  const addition: ClusterChange = { ...createEmptyChange(cluster), after: cluster }
-  if (getInstallerState(cluster) === 'unknown') return { ...addition, unknownReasons: ['new-state'] }
-  return { ...addition, unknownReasons: mayBeHiddenBefore ? ['old-state'] : [] }
+  if (isIncomplete(after)) return { ...createAddition(after), unknownReasons: ['new-state'] }
+  if (mayBeHiddenBefore) return { ...createAddition(after), unknownReasons: ['old-state'] }
+  return createAddition(after)
 }
 
-/** Reports a cluster without a snapshot after the change. It is removed, unless a gap hides it. */
-function reportRemovedCluster(
-  cluster: ClusterSnapshot,
-  { mayBeHiddenAfter }: Pick<GapUncertainty, 'mayBeHiddenAfter'>,
-): ClusterChange {
-  const removal: ClusterChange = { ...createEmptyChange(cluster), before: cluster }
-  if (getInstallerState(cluster) === 'unknown') return { ...removal, unknownReasons: ['old-state'] }
-  return { ...removal, unknownReasons: mayBeHiddenAfter ? ['new-state'] : [] }
+/** Reports a cluster that seems to be gone. The removal is marked as unknown if a gap makes it uncertain. */
+function reportRemovedCluster(before: ClusterSnapshot, { mayBeHiddenAfter }: GapUncertainty): ClusterChange {
+  if (isIncomplete(before)) return { ...createRemoval(before), unknownReasons: ['old-state'] }
+  if (mayBeHiddenAfter) return { ...createRemoval(before), unknownReasons: ['new-state'] }
+  return createRemoval(before)
 }
 
-function createEmptyChange(cluster: ClusterSnapshot): ClusterChange {
+/** Reports the removal of one release and the addition of another. */
+function reportReplacement(
+  before: ClusterSnapshot,
+  after: ClusterSnapshot,
+  identityChanges: readonly IdentityChange[],
+): readonly ClusterChange[] {
+  // Gaps can make the same release look different. So both changes are marked as unknown, and the differences
+  // are not listed.
+  if (isIncomplete(before) && isIncomplete(after)) {
+    return [
+      { ...createRemoval(before), unknownReasons: ['old-state'] },
+      { ...createAddition(after), unknownReasons: ['new-state'] },
+    ]
+  }
+  return [{ ...createRemoval(before), identityChanges }, createAddition(after)]
+}
+
+const createAddition = (after: ClusterSnapshot): ClusterChange => ({ ...createEmptyChange(after), after })
+const createRemoval = (before: ClusterSnapshot): ClusterChange => ({ ...createEmptyChange(before), before })
+
+function createEmptyChange(latestSnapshot: ClusterSnapshot): ClusterChange {
   return {
     before: null,
     after: null,
@@ -130,7 +143,7 @@ function createEmptyChange(cluster: ClusterSnapshot): ClusterChange {
     identityChanges: [],
     unknownReasons: [],
     installerReport: emptyInstallerReport,
-    latestSnapshot: cluster,
+    latestSnapshot,
   }
 }
 
@@ -146,11 +159,10 @@ function reportUpdate(
 
   const unknownReasons: UnknownReason[] = []
   if (changedEncryptedNames.length > 0) unknownReasons.push('encrypted')
-  if (!areSetsEqual(before.unreadableValueNames, after.unreadableValueNames))
-    unknownReasons.push('references')
+  if (!haveSameUnreadableSources(before, after)) unknownReasons.push('references')
   // The file has changed in a part that we cannot evaluate, although the evaluated settings are the same.
   const hasChangeOnlyInGap = hasSameSettings && hasChangedGapInFile
-  if (hasChangeOnlyInGap || !haveSameUnevaluatedInputs(before, after)) unknownReasons.push('inputs')
+  if (hasChangeOnlyInGap || !haveSameUnevaluatedCode(before, after)) unknownReasons.push('inputs')
 
   const losesNamespace = isNamespacePruned(before, after)
   const installerReport = compareInstallersInRepository(before, after, predictOwnerLoss)
@@ -158,7 +170,7 @@ function reportUpdate(
     hasSameSettings && unknownReasons.length === 0 && !losesNamespace && installerReport.changes.length === 0
   if (isUnchanged) return null
 
-  if (getInstallerState(after) === 'unknown') unknownReasons.push('new-state')
+  if (isIncomplete(after)) unknownReasons.push('new-state')
   return {
     latestSnapshot: after,
     before,
@@ -171,45 +183,15 @@ function reportUpdate(
   }
 }
 
-/** Lists the names of the encrypted values that both snapshots have, but with different texts. */
-function listChangedEncryptedNames(before: ClusterSnapshot, after: ClusterSnapshot): readonly string[] {
-  const names: string[] = []
-  for (const [name, newText] of after.encryptedTexts) {
-    const oldText = before.encryptedTexts.get(name)
-    if (oldText !== undefined && oldText !== newText) names.push(name)
-  }
-  return names
-}
-
-/**
- * Checks whether the inputs that we could not evaluate, such as a script's variables, have the same text in
- * both snapshots.
- */
-function haveSameUnevaluatedInputs(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
-  // A change of an evaluated file already shows in the values, so such files are left out here.
-  const evaluatedFilePaths = new Set([...before.evaluatedFilePaths, ...after.evaluatedFilePaths])
-  // Each input has the source text of a script or module, which is empty if everything was evaluated. It also
-  // has the paths and texts of the files to which that source text may refer.
-  const listUnevaluatedTexts = ({ unevaluatedInputs }: ClusterSnapshot) =>
-    unevaluatedInputs
-      .map(({ fingerprint: sourceText, mentionedFiles }) => ({
-        sourceText,
-        unevaluatedFiles: mentionedFiles.filter(([filePath]) => !evaluatedFilePaths.has(filePath)),
-      }))
-      .filter(({ sourceText }) => sourceText !== '')
-  return isSameJson(listUnevaluatedTexts(before), listUnevaluatedTexts(after))
-}
-
 /**
  * Checks whether the cluster's Namespace is removed from Git, and Flux or Argo CD will therefore delete it.
  */
 function isNamespacePruned(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
-  if (getInstallerState(before) === 'missing') return false
-  // `isNamespacePrunable` is undefined if Git does not have the Namespace.
-  const isRemovedFromGit = after.isNamespacePrunable === undefined
-  return before.isNamespacePrunable === true && isRemovedFromGit
-}
-
-function areSetsEqual(first: ReadonlySet<string>, second: ReadonlySet<string>): boolean {
-  return first.size === second.size && [...first].every((name) => second.has(name))
+  const hadNoInstaller = before.isInstallerFound === false
+  if (hadNoInstaller) return false
+  // `isNamespacePrunable` has three values:
+  // - true: the Namespace is in Git, and removing it there would delete it.
+  // - false: the Namespace is in Git, but removing it there would not delete it.
+  // - undefined: the Namespace is not in Git.
+  return before.isNamespacePrunable === true && after.isNamespacePrunable === undefined
 }

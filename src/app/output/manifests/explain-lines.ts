@@ -1,26 +1,13 @@
 import { createOriginFinder, type SettingTrace } from '../../../core/chart/origins/index.ts'
-import {
-  type Finding,
-  getAtPath,
-  isPathPrefix,
-  type JsonObject,
-  type Path,
-  type DerivedView,
-} from '../../../core/index.ts'
+import { type Finding, getAtPath, isPathPrefix, type Path, type DerivedView } from '../../../core/index.ts'
+import { findExistingPrefix, listTracesOfLine } from './line-traces.ts'
 import { findKindLineNumber, type DisplayedManifest, getWorkloadsFirstRank } from './manifest-objects.ts'
 
 // Maps each line of the rendered manifests to the settings that decide it, and back.
 //
-// The input is a list of "traces". A trace says that one setting affects one path in the manifests:
-// - If its `role` is `value`, the setting supplies the content at that path. With any other role, the setting
-//   only decides whether some lines exist.
-// - Its `source` is `yours` if the user has set the setting.
-//
-// Each line gets the traces of its own path. A line without such traces inherits those of the nearest block
-// around it that has some.
-//
-// A manifest path starts with the index of the object: `['3', 'spec', 'replicas']`. A line of a multi-line
-// string counts as an item of a list, so its path ends with its index in the string.
+// The input is a list of "traces". A trace says that one setting affects one manifest path. Such a path
+// starts with the index of the object: `['3', 'spec', 'replicas']`. The `source` of a trace is `yours` if the
+// user has set the setting.
 
 /** A line of the shown manifests, and where it comes from. */
 export interface ExplainedLine {
@@ -38,6 +25,7 @@ export interface ExplainedLine {
 export interface ManifestExplanation {
   readonly objects: readonly DisplayedManifest[]
   readonly lines: readonly ExplainedLine[]
+  /** All traces, including those that no line has, such as for an empty list whose items would add lines. */
   readonly traces: readonly SettingTrace[]
   /** False while only the user's own values are traced. */
   readonly areDefaultsTraced: boolean
@@ -48,8 +36,7 @@ export interface FindingAtLine {
   readonly line: number
 }
 
-type TracedValues = Pick<DerivedView, 'effectiveValues' | 'minimalOverrides'>
-type TraceFinder = ReturnType<typeof createOriginFinder>
+type HelmValues = Pick<DerivedView, 'effectiveValues' | 'minimalOverrides'>
 
 /** The numbers of consecutive lines. */
 type LineRun = readonly number[]
@@ -62,7 +49,7 @@ export function explainLines(
   objects: readonly DisplayedManifest[],
   linePathsByObject: readonly (readonly Path[])[],
   traces: readonly SettingTrace[],
-  values: TracedValues,
+  values: HelmValues,
 ): readonly ExplainedLine[] {
   const findTraces = createOriginFinder(traces)
   return objects.flatMap((object, objectIndex) => {
@@ -102,79 +89,20 @@ export function findConfigYamlSetting({
 function buildConfigYamlTrace(
   manifestPath: Path,
   copiedSettingPath: Path,
-  { effectiveValues, minimalOverrides: overrides }: TracedValues,
+  { effectiveValues, minimalOverrides: overrides }: HelmValues,
 ): SettingTrace {
   const settingPath = findExistingPrefix(effectiveValues, copiedSettingPath)
   const source = getAtPath(overrides, settingPath) === undefined ? 'default' : 'yours'
+  // The role `value` says that the setting supplies the content of the line.
   return { settingPath, manifestPath, role: 'value', source }
-}
-
-/** The length of a manifest path that consists only of the index of an object. */
-const objectPathLength = 1
-
-/**
- * Returns the traces of a line outside `config.yaml`.
- *
- * A setting such as `ingress.enabled` decides whether a whole object exists. It would be noise on every line
- * of that object, so only the `kind` line shows it.
- */
-function listTracesOfLine(
-  manifestPath: Path,
-  findTraces: TraceFinder,
-  effectiveValues: JsonObject,
-): readonly SettingTrace[] {
-  const lineTraces = findTraces(manifestPath).map((trace) =>
-    narrowTraceToLine(trace, manifestPath, effectiveValues),
-  )
-  const [_objectIndex, topLevelField] = manifestPath
-  const isKindLine = topLevelField === 'kind'
-  if (!isKindLine) {
-    // A setting that supplies the content of the whole object also supplies this line, so it stays.
-    return lineTraces.filter((trace) => !isTraceOfWholeObject(trace) || trace.role === 'value')
-  }
-
-  // A `kind` line without traces of its own has already inherited the traces of the whole object.
-  if (lineTraces.some(isTraceOfWholeObject)) return lineTraces
-  const objectPath = manifestPath.slice(0, objectPathLength)
-  return [...findTraces(objectPath), ...lineTraces]
-}
-
-function isTraceOfWholeObject(trace: SettingTrace): boolean {
-  return trace.manifestPath.length <= objectPathLength
-}
-
-/**
- * If a setting supplies a whole map or list, this names the key within it that the line shows: for the line
- * of the label `team`, the setting `labels` becomes `labels.team`.
- */
-function narrowTraceToLine(
-  trace: SettingTrace,
-  manifestPath: Path,
-  effectiveValues: JsonObject,
-): SettingTrace {
-  const suppliesParentOfLine = trace.role === 'value' && trace.manifestPath.length < manifestPath.length
-  if (!suppliesParentOfLine) return trace
-  const pathInValue = manifestPath.slice(trace.manifestPath.length)
-  return {
-    ...trace,
-    settingPath: findExistingPrefix(effectiveValues, [...trace.settingPath, ...pathInValue]),
-  }
-}
-
-/**
- * Returns the longest prefix of `path` that exists in `values`. For example, if the setting `script` is a
- * multi-line string, the path `script.2` of its third line becomes `script`. Keys that the chart adds are cut
- * off in the same way.
- */
-function findExistingPrefix(values: JsonObject, path: Path): Path {
-  return getAtPath(values, path) === undefined ? findExistingPrefix(values, path.slice(0, -1)) : path
 }
 
 /**
  * Returns the runs of consecutive lines that a setting decides, workloads first.
  *
- * Some settings decide no line except their own copy in `config.yaml`, for example an empty list. For such a
- * setting, the result also has the `kind` line of each object that would change with the setting.
+ * A setting may decide no line except its own copy in `config.yaml`. For example, an empty list of
+ * tolerations adds no line to the StatefulSet, but its items would. For such a setting, the result also has
+ * the `kind` line of each object that the setting can affect: here, the line `kind: StatefulSet`.
  */
 export function findSettingLines(explanation: ManifestExplanation, settingPath: Path): readonly LineRun[] {
   const settingLines = explanation.lines.filter((line) =>

@@ -1,14 +1,9 @@
-import { secretPlaceholder } from '../../text/values/placeholders.ts'
 import type { OffsetRange } from '../../text/values/positions.ts'
 import { searchWholeAddress } from './addresses.ts'
 import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './data-sources.ts'
 import { findSecretsInComments, findTrailingCommentSecrets } from './in-comments.ts'
-import {
-  isObjectNameField,
-  doesNameSuggestPassword,
-  couldBeLiteralSecret,
-  looksLikeRandomPassword,
-} from './names.ts'
+import { coverWholeValue, isFalseAlarm } from './marked-scalars.ts'
+import { isObjectNameField, couldBeLiteralSecret } from './names.ts'
 import { findSecretsInPlainText } from './plain-text.ts'
 import { parseStructure } from './read-structure.ts'
 import { type SecretReason, type SecretSpan, shiftSpans } from './spans.ts'
@@ -21,15 +16,13 @@ import type { PositionedNode } from './text-node.ts'
 
 // Finds the secrets in a document, such as a values file or a log, so that they can be redacted. The search
 // has three levels:
-// 1. `findSecretsInDocument` parses the document as YAML or JSON, because a key such as `password` reveals
-//    that its value is a secret.
-// 2. `searchScalar` decides from the place of a scalar whether to hide it as a whole, or to look inside.
-// 3. `findSecretsInScalarText` looks inside. The text may be another document, which goes back to level 1.
-//    `depth` counts the documents around the current one.
+// 1. The document is parsed as YAML or JSON, because a key such as `password` reveals that its value is a
+//    secret. Such a scalar is "marked as secret", and its `secretReason` is not null.
+// 2. Each scalar is either hidden as a whole, or passed on to level 3.
+// 3. The text of a scalar is searched. That text may be another document, which goes back to level 1. `depth`
+//    counts the documents around the current one.
 //
 // - The `name` of a scalar is the nearest key, flag or variable that names it.
-// - A scalar is "marked as secret" if its place in the document, such as the key `password`, says that it is
-//   one. Its `secretReason` is then not null.
 // - A scalar is "bare" if it is neither quoted, nor a block after `|` or `>`.
 // - A search "as plain text" ignores the structure of the document.
 // - A function that takes a `document` returns offsets in that document.
@@ -59,8 +52,8 @@ const secretHintSources = Object.values(secretHintPatterns).map(({ source }) => 
 const anySecretHintPattern = new RegExp(secretHintSources.join('|'), 'i')
 
 /**
- * Searches the values, the keys and the comments of a document. If the document is not worth parsing, it is
- * searched as plain text.
+ * Level 1: searches the values, the keys and the comments of a document. If the document is not worth
+ * parsing, it is searched as plain text.
  */
 export function findSecretsInDocument(document: string, depth = 0): readonly SecretSpan[] {
   const isWorthParsing =
@@ -71,7 +64,7 @@ export function findSecretsInDocument(document: string, depth = 0): readonly Sec
   const scalars = structure.roots.flatMap((root) => classifyScalars(root))
   const keysAndValues = [...structure.keys, ...scalars.map(({ node }) => node)]
   return [
-    ...scalars.flatMap((scalar) => searchScalar(document, scalar, depth)),
+    ...scalars.flatMap((scalar) => hideOrSearchScalar(document, scalar, depth)),
     ...structure.keys.flatMap((key) => searchKey(document, key)),
     ...findSecretsInComments(document, keysAndValues, (block) => findSecretsInDocument(block, depth + 1)),
   ]
@@ -84,7 +77,7 @@ function searchInvalidYaml(document: string, depth: number): readonly SecretSpan
   return [
     ...scalars
       .filter(needsMoreThanPlainTextSearch)
-      .flatMap((scalar) => searchScalar(document, scalar, depth)),
+      .flatMap((scalar) => hideOrSearchScalar(document, scalar, depth)),
     ...findSecretsInPlainText(document),
     ...searchEmbeddedJson(document, depth),
     ...findSecretsInComments(document, scalarRanges, (block) => findSecretsInDocument(block, depth + 1)),
@@ -126,82 +119,42 @@ function searchKey(document: string, key: OffsetRange): SecretSpan[] {
   return shiftSpans(findSecretsInPlainText(text), key.start)
 }
 
-/** Finds the secrets in one scalar of a document. */
-function searchScalar(document: string, scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
+/** Level 2: returns a span for the whole scalar, or the secrets within its text. */
+function hideOrSearchScalar(document: string, scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
   const { node, text, secretReason } = scalar
+  // Decoding removes the escape sequences of a quoted scalar, and the indentation of a block.
+  const searchWithinText = (): readonly SecretSpan[] =>
+    searchScalarOfAnyStyle(document, scalar, (decodedText) =>
+      findSecretsInScalarText({ ...scalar, text: decodedText }, depth),
+    )
+
   const isMarkedAsSecret = secretReason !== null
   if (!isMarkedAsSecret) {
     // An alias (`*name`) has the offsets of its anchored value, which is searched where it is defined.
-    return node.isAlias ? [] : lookInsideScalar(document, scalar, depth)
+    return node.isAlias ? [] : searchWithinText()
   }
+  if (isFalseAlarm(scalar)) return []
 
-  const isLiteral = couldBeLiteralSecret(text)
-  const isFalseAlarm = isProse(scalar) || (isLiteral && isHarmlessJsonNumber(scalar))
-  if (isFalseAlarm) return []
   // A literal is hidden as a whole. A variable or template such as `${PASSWORD}` only provides the secret
-  // later, so we look inside it.
-  const valueSpans = isLiteral
-    ? [coverWholeValue(node, secretReason)]
-    : lookInsideScalar(document, scalar, depth)
+  // later, so we search within it.
+  const valueSpans = couldBeLiteralSecret(text) ? [coverWholeValue(node, secretReason)] : searchWithinText()
   // A node ends before its closing quote, if it has one.
   const offsetAfterScalar = node.end + node.quote.length
   // The comment after a secret often names the previous secret: `password: abc # was Tr0ub4dor`.
   return [...valueSpans, ...findTrailingCommentSecrets(document, offsetAfterScalar, secretReason)]
 }
 
-/** Searches the text of a scalar after its escape sequences or its indentation have been removed. */
-function lookInsideScalar(document: string, scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
-  return searchScalarOfAnyStyle(document, scalar, (text) =>
-    findSecretsInScalarText({ ...scalar, text }, depth),
-  )
-}
-
-/** Matches a word that is typical of English sentences, such as `the` or `not`. */
-const commonWordPattern = /(?:^| )(?:the|an?|is|are|not|to|of|for|in) /i
-
-/** Whether a value under a secret-like key is only a sentence, as in `token: not found in the request`. */
-function isProse({ node, name, text, secretReason }: DocumentScalar): boolean {
-  const hasSecretLikeKey = secretReason === 'name says secret'
-  const canBeProse = hasSecretLikeKey && isBareScalar(node) && !doesNameSuggestPassword(name)
-  if (!canBeProse) return false
-  return commonWordPattern.test(text) && !text.split(/\s/).some(looksLikeRandomPassword)
-}
-
 /**
- * Whether a value is like the `1234` in `"token": 1234`. A key in double quotes is taken as a sign of JSON.
- */
-function isUnquotedJsonValue(node: PositionedNode): boolean {
-  const isInJson = node.hasDoubleQuotedKey === true
-  return isInJson && node.quote === ''
-}
-
-const onlyDigitsPattern = /^\d+$/
-
-/**
- * A number in JSON is a secret only under the name of a password: in `"password": 1234`, but not in
- * `"token": 1234`.
- */
-function isHarmlessJsonNumber({ node, name, text }: DocumentScalar): boolean {
-  return isUnquotedJsonValue(node) && onlyDigitsPattern.test(text) && !doesNameSuggestPassword(name)
-}
-
-function coverWholeValue(node: PositionedNode, reason: SecretReason): SecretSpan {
-  // JSON stays valid only if the placeholder is in quotes.
-  const replacement = isUnquotedJsonValue(node) ? `"${secretPlaceholder}"` : secretPlaceholder
-  return { start: node.blockIndicatorOffset ?? node.start, end: node.end, reason, replacement }
-}
-
-/**
- * Finds the secrets in the text of a scalar: the whole text, a part of a URL or connection string, or secrets
- * in an embedded document. The returned offsets count from the start of `text`.
+ * Level 3: finds the secrets in the text of a scalar. The returned offsets count from the start of `text`.
+ *
+ * Helm values that are already parsed have no document, so their search starts at this level. That is why
+ * this level must recognise a literal secret too.
  */
 export function findSecretsInScalarText(
   { text, name, secretReason }: ClassifiedScalar<unknown>,
   depth = 0,
 ): readonly SecretSpan[] {
   const isMarkedAsSecret = secretReason !== null
-  // Other files call this function directly, for Helm values that are already parsed. A literal secret has
-  // not been hidden yet in that case.
   if (isMarkedAsSecret && couldBeLiteralSecret(text))
     return [{ start: 0, end: text.length, reason: secretReason }]
   // A template is not a secret itself, but a string within it can be.

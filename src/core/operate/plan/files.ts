@@ -1,23 +1,81 @@
 import { t } from '../../../i18n/index.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
-import { getBaseName, getFolderPath } from '../../text/basics.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { toYamlFileName, type InstallerId } from '../../tool-names.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { type PlanFile, type PlanInput, type PlannedUpgrade, getInstallerForCommands } from './input.ts'
+import { chooseUnusedFilePath, getUsualInstallerFileName, planFileForState } from './new-files.ts'
 
 // Chooses the file that each upgrade of a plan applies.
 //
 // A "state" is a chart version with its values. A plan leads from the running state, through any intermediate
-// states, to the new state. The user has up to two files:
-// - The "new-state file" has the values of the new state.
-// - The "running-state file" has the values that run now. It can be the same file as the new-state file.
-//
-// Each of these files is either a values file or an "installer file". An installer file defines the whole
-// release and contains its values, as a HelmRelease or a Terraform file does.
-//
-// If a state needs values that are in neither file, the plan creates a file.
+// states, to the new state. The user has a file for the new state, and may have another for the running
+// state. If a state needs values that are in neither file, the plan creates a file.
+
+/**
+ * Checks whether the plan can print a command that passes a values file and a version, such as
+ * `helm upgrade`. Otherwise, the user changes both in their own files.
+ */
+export function doesCommandTakeValuesFile({ installer }: Pick<PlanInput, 'installer'>): boolean {
+  // The command would be incomplete if the release is also deployed from files that we do not know.
+  const hasUnknownFiles = installer.areInputsKnown === false
+  return getInstallerOperations(installer).takesValuesFile && !hasUnknownFiles
+}
+
+// The names of the user's files
+
+/** Returns the name of the user's file with the new values. */
+export function getNewStateFile(input: PlanInput): string {
+  return input.files?.newStateFile ?? input.installer.fileName ?? suggestNewStateFile(input)
+}
+
+/** Returns a name under which the user probably has the file with the new values, or can save it. */
+function suggestNewStateFile(input: PlanInput): string {
+  // Two installers deploy a whole folder. They differ in the file of that folder that has the values.
+  const { valuesFileInSourceFolder } = getInstallerOperations(input.installer)
+  const isKustomization = valuesFileInSourceFolder === 'kustomization.yaml'
+  const isUsersOwnChart = valuesFileInSourceFolder === 'values.yaml'
+
+  // A kustomization has the values inline, and its file can have no other name.
+  if (isKustomization) return 'kustomization.yaml'
+  // The user has yet to save a plain values file, and must not overwrite another file with it.
+  if (isUsersOwnChart || doesCommandTakeValuesFile(input))
+    return chooseUnusedFilePath(input, 'values', 'yaml')
+  // Otherwise, the values are in an object of the installer. A HelmRelease named `shop` gives `shop.yaml`.
+  const installerObject = getInstallerForCommands(input)
+  return toYamlFileName(installerObject)
+}
+
+/**
+ * Returns the name of the file to apply for the running state and for intermediate versions. If there is no
+ * separate one, the user has a single file, and edits it for each upgrade.
+ */
+export function getRunningStateFile(input: PlanInput): string {
+  // A separate file is preferred, because applying the new file too early would skip versions.
+  return input.files?.runningStateFile ?? getNewStateFile(input)
+}
+
+/**
+ * Returns the file name that a plan assumes for an installer if it does not know the real one, such as
+ * `helmrelease.yaml` or `values.yaml`.
+ */
+export function getDefaultInstallerFileName(tool: InstallerId): string {
+  return getUsualInstallerFileName({ tool }) ?? 'values.yaml'
+}
+
+/**
+ * Tells the user under which name to save their file, if the commands name a file whose real name the plan
+ * does not know.
+ */
+export function buildFileNameHint(input: PlanInput): readonly RunbookBlock[] {
+  const { files, installer } = input
+  const isNameKnown = (files?.newStateFile ?? installer.fileName ?? installer.valuesFiles) !== undefined
+  if (isNameKnown || !doesCommandTakeValuesFile(input)) return []
+  return [runbookBlock.text(t`Save the new values as ${getNewStateFile(input)} in the current directory.`)]
+}
+
+// The file of each upgrade
 
 /**
  * `file` is the file that the commands of an upgrade apply. `addedFileName` is the file that the plan creates
@@ -31,10 +89,10 @@ export interface StateFiles {
   readonly filesToCreate: readonly PlanFile[]
 }
 
-type FileWithState = Pick<PlanFile, 'name' | 'state'>
-
 interface FileOptions {
-  /** Whether the plan starts with steps that tell the user to edit the new-state file. */
+  /**
+   * Whether the user must first correct harmful values in the new file, such as a volume that would shrink.
+   */
   readonly hasCorrections: boolean
 }
 
@@ -57,18 +115,24 @@ export function chooseStateFiles(
   return chooseFilesToEdit(input, states)
 }
 
+type FileWithState = Pick<PlanFile, 'name' | 'state'>
+
+const haveSameValues = (first: RenderedRelease, second: RenderedRelease): boolean =>
+  isSameJson(first.overrides, second.overrides)
+
 /** Chooses the files if the commands take a values file. States with the same values share one file. */
 function chooseValuesFiles(
   input: PlanInput,
   states: readonly RenderedRelease[],
   options: FileOptions,
 ): StateFiles {
-  const userFiles = listUsableUserFiles(input, states, options)
+  const userFiles = [findUsableNewFile(input, states), findUsableRunningFile(input, options)].filter(
+    (file) => file !== null,
+  )
   const perUpgrade: UpgradeFile[] = []
   const filesToCreate: PlanFile[] = []
   for (const state of states) {
-    const hasSameValues = (file: FileWithState): boolean => isSameJson(file.state.overrides, state.overrides)
-    const matchingFile = userFiles.find(hasSameValues) ?? filesToCreate.find(hasSameValues)
+    const matchingFile = [...userFiles, ...filesToCreate].find((file) => haveSameValues(file.state, state))
     if (matchingFile) {
       perUpgrade.push({ file: matchingFile.name })
     } else {
@@ -80,61 +144,46 @@ function chooseValuesFiles(
   return { perUpgrade, filesToCreate }
 }
 
-/** Lists those of the user's two files that a command can apply as they are. */
-function listUsableUserFiles(
-  input: PlanInput,
-  states: readonly RenderedRelease[],
-  { hasCorrections }: FileOptions,
-): readonly FileWithState[] {
-  const userFiles: FileWithState[] = []
+/** Returns the user's file with the new values, or null if the plan does not apply that file. */
+function findUsableNewFile(input: PlanInput, states: readonly RenderedRelease[]): FileWithState | null {
   const newState = states.at(-1)
-  if (newState && isNewStateFileUsable(input, states)) {
-    userFiles.push({ name: getNewStateFile(input), state: newState })
-  }
+  if (!newState) return null
+  // The file may have settings of an older chart, which the new chart rejects. Each has a migration message.
+  const hasOutdatedSettings = (input.migrationMessages ?? []).length > 0
+  // With a single upgrade, the plan tells the user how to update those settings in the file. With several
+  // upgrades, the plan provides the updated values itself, so the user's file is not needed.
+  const hasSeveralUpgrades = states.length > 1
+  if (hasOutdatedSettings && hasSeveralUpgrades) return null
+  return { name: getNewStateFile(input), state: newState }
+}
 
-  const runningFileName = input.files?.runningStateFile
-  if (runningFileName === undefined) return userFiles
+/** Returns the user's file with the running values, or null if there is none that a command can apply. */
+function findUsableRunningFile(input: PlanInput, { hasCorrections }: FileOptions): FileWithState | null {
+  const name = input.files?.runningStateFile
+  if (name === undefined) return null
   // A file in the format of charts before 0.20 cannot be applied to a newer chart.
-  if (input.hasLegacyValuesFormat) return userFiles
-  // If the user has only one file and edits it first, that file no longer has the running values.
-  const isOverwritten = hasCorrections && runningFileName === input.files?.newStateFile
-  if (!isOverwritten) userFiles.push({ name: runningFileName, state: input.runningRelease })
-  return userFiles
+  if (input.hasLegacyValuesFormat) return null
+  // If the user has only one file and corrects it first, that file no longer has the running values.
+  const isOverwritten = hasCorrections && name === input.files?.newStateFile
+  return isOverwritten ? null : { name, state: input.runningRelease }
 }
 
 /**
- * Checks whether the last upgrade can apply the new-state file.
- *
- * The file may have outdated settings that the new chart rejects. A plan with a single upgrade tells the user
- * to update those settings in the file, so the file can still be applied. A plan with several upgrades leaves
- * the outdated file alone.
- */
-function isNewStateFileUsable(
-  { migrationMessages = [] }: PlanInput,
-  states: readonly RenderedRelease[],
-): boolean {
-  // There is a message for each outdated setting.
-  const hasOutdatedSettings = migrationMessages.length > 0
-  const hasSingleUpgrade = states.length === 1
-  return !hasOutdatedSettings || hasSingleUpgrade
-}
-
-/**
- * Chooses the files if the user edits a file by hand, such as a HelmRelease. Until the new-state file can be
- * applied, the user edits and applies the running-state file for each upgrade. If such an upgrade needs other
- * values, the plan creates a file from which the user copies them.
+ * Chooses the files if the user edits a file by hand, such as a HelmRelease. The last upgrade applies the
+ * user's new file, if that file is usable. For every other upgrade, the user edits and applies the running
+ * file. If the values change in such an upgrade, the plan creates a file from which the user copies them.
  */
 function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[]): StateFiles {
-  const newState = states.at(-1)
+  const newFile = findUsableNewFile(input, states)
   const perUpgrade: UpgradeFile[] = []
   const filesToCreate: PlanFile[] = []
   let previousState = input.runningRelease
   for (const [index, state] of states.entries()) {
     // The first upgrade must replace values in the format before 0.20, even if their meaning stays the same.
     const replacesLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
-    if (state === newState && isNewStateFileUsable(input, states)) {
-      perUpgrade.push({ file: getNewStateFile(input) })
-    } else if (replacesLegacyFormat || haveValuesChanged(previousState, state)) {
+    if (state === newFile?.state) {
+      perUpgrade.push({ file: newFile.name })
+    } else if (replacesLegacyFormat || !haveSameValues(previousState, state)) {
       const fileToCreate = planFileForState(input, state)
       filesToCreate.push(fileToCreate)
       perUpgrade.push({ file: getRunningStateFile(input), addedFileName: fileToCreate.name })
@@ -144,97 +193,4 @@ function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[])
     previousState = state
   }
   return { perUpgrade, filesToCreate }
-}
-
-function haveValuesChanged(previousState: RenderedRelease, state: RenderedRelease): boolean {
-  return !isSameJson(previousState.overrides, state.overrides)
-}
-
-/**
- * Describes a new file for a state. If we have the user's installer file, the new file is a changed copy,
- * such as `helmrelease-0.31.yaml`. Otherwise, the new file is a values file, such as `values-0.31.yaml`.
- */
-function planFileForState(input: PlanInput, state: RenderedRelease): PlanFile {
-  const installerFileName = input.hasInstallerFile ? getUsualInstallerFileName(input.installer) : undefined
-  const [stem = 'values', extension = 'yaml'] = installerFileName?.split('.') ?? []
-  const name = chooseUnusedFilePath(input, `${stem}-${state.catalog.minor}`, extension)
-  return { name, state, isWholeInstallerFile: installerFileName !== undefined }
-}
-
-/** Returns a name such as `helmrelease.yaml`, or undefined if the installer has no installer file. */
-function getUsualInstallerFileName(
-  installer: Pick<PlanInput['installer'], 'tool' | 'wrapper' | 'isRendered'>,
-): string | undefined {
-  return getInstallerOperations(installer).definitionFile?.usualName
-}
-
-/**
- * Returns a path for a new file that overwrites none of the user's files. For example, if `values.yaml`
- * exists in any folder and any letter case, the result for `values` and `yaml` is `values.new.yaml`.
- */
-function chooseUnusedFilePath({ files }: PlanInput, stem: string, extension: string): string {
-  const usedNames = new Set(files?.allFileNames.map((file) => getBaseName(file).toLowerCase()))
-  let unusedStem = stem
-  while (usedNames.has(`${unusedStem}.${extension}`)) unusedStem += '.new'
-  const fileName = `${unusedStem}.${extension}`
-  if (files?.secretValuesFile === undefined) return fileName
-  // The new file will contain the secret values too, so it belongs in the folder of the user's secrets file.
-  return `${getFolderPath(files.secretValuesFile)}/${fileName}`
-}
-
-/**
- * Returns the name of the new-state file. If the real name is unknown, returns a name under which the user
- * probably has the file, or can save it.
- */
-export function getNewStateFile(input: PlanInput): string {
-  const { files, installer } = input
-  const knownName = files?.newStateFile ?? installer.fileName
-  if (knownName !== undefined) return knownName
-  // Some installers deploy a whole folder, in which the file with the values has a fixed name. That name is
-  // `kustomization.yaml` for a kustomization, and `values.yaml` for the user's own chart.
-  const fixedName = getInstallerOperations(installer).valuesFileInSourceFolder
-  if (fixedName === 'kustomization.yaml') return fixedName
-  // The user has yet to save the new values, and must not overwrite another file with them.
-  const needsValuesFile = doesCommandTakeValuesFile(input) || fixedName === 'values.yaml'
-  if (needsValuesFile) return chooseUnusedFilePath(input, 'values', 'yaml')
-  // Otherwise, the file is named after the installer's object, such as a HelmRelease.
-  return toYamlFileName(getInstallerForCommands(input))
-}
-
-/**
- * Returns the name of the file to apply for the running state and for intermediate versions. If there is no
- * separate one, the user has a single file, and edits it for each upgrade.
- */
-export function getRunningStateFile(input: PlanInput): string {
-  // A separate file is preferred, because applying the new file too early would skip versions.
-  return input.files?.runningStateFile ?? getNewStateFile(input)
-}
-
-/**
- * Returns the file name that a plan assumes for an installer if it does not know the real one, such as
- * `helmrelease.yaml` or `values.yaml`.
- */
-export function getDefaultInstallerFileName(tool: InstallerId): string {
-  return getUsualInstallerFileName({ tool }) ?? 'values.yaml'
-}
-
-/**
- * Checks whether the plan can print a command that passes a values file and a version, such as
- * `helm upgrade`. Otherwise, the user changes both in their own files.
- */
-export function doesCommandTakeValuesFile({ installer }: Pick<PlanInput, 'installer'>): boolean {
-  // The command would be incomplete if the release is also deployed from files that we do not know.
-  const hasUnknownFiles = installer.areInputsKnown === false
-  return getInstallerOperations(installer).takesValuesFile && !hasUnknownFiles
-}
-
-/**
- * Tells the user under which name to save their file, if the commands name a file whose real name the plan
- * does not know.
- */
-export function buildFileNameHint(input: PlanInput): readonly RunbookBlock[] {
-  const { files, installer } = input
-  const isNameKnown = (files?.newStateFile ?? installer.fileName ?? installer.valuesFiles) !== undefined
-  if (isNameKnown || !doesCommandTakeValuesFile(input)) return []
-  return [runbookBlock.text(t`Save the new values as ${getNewStateFile(input)} in the current directory.`)]
 }

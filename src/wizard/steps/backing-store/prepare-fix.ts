@@ -29,7 +29,7 @@ interface PreparedFix {
   readonly remainingPatch: ConfigPatch
 }
 
-/** The answer "One node may fail". */
+/** The answer "One node may fail". It is the smallest answer that has several replicas. */
 const oneFailureAnswer = 'one'
 
 /**
@@ -43,32 +43,32 @@ export function answerQuestionsImpliedByFix(
   patch: ConfigPatch,
   environment: ActionEnvironment,
 ): PreparedFix {
-  const oldTopology = readTopology(config, environment)
+  const topologyBeforeFix = readTopology(config, environment)
   // The patch may also change the chart version. That change is left out, so that both topologies are for the
   // same version.
-  const newTopology = readTopology(applyPatch(config, { ...patch, chart: config.chart }), environment)
+  const topologyAfterFix = readTopology(applyPatch(config, { ...patch, chart: config.chart }), environment)
   const isNewCluster = config.cluster.previous === null && !config.release.isUpgrade
-  const hasSeveralStores = oldTopology.enabledStores.length > 1 || newTopology.enabledStores.length > 1
+  const hasSeveralStores =
+    topologyBeforeFix.enabledStores.length > 1 || topologyAfterFix.enabledStores.length > 1
   if (!isNewCluster || hasSeveralStores) return { answeredConfig: config, remainingPatch: patch }
 
-  // Standalone and Docker are left out, because `replaceSqlite` can choose deployed etcd, which needs a host
-  // cluster.
+  // 1. The fix replaces SQLite so that several replicas can run. That answers both questions. This case needs
+  //    a host cluster, because replacing SQLite can bring in deployed etcd.
   const hasHostCluster = resolveDeploymentMode(config) === null
-  if (hasHostCluster && replacesSqliteWithSeveralReplicas(oldTopology, newTopology)) {
-    return {
-      answeredConfig: replaceSqlite(config, newTopology.declaredStore, environment),
-      remainingPatch: patch,
-    }
+  if (hasHostCluster && replacesSqliteWithSeveralReplicas(topologyBeforeFix, topologyAfterFix)) {
+    const answeredConfig = answerBothQuestions(config, topologyAfterFix.declaredStore, environment)
+    return { answeredConfig, remainingPatch: patch }
   }
-  if (scalesUpControlPlaneAndEtcd(oldTopology, newTopology)) {
-    return {
-      answeredConfig: changeAnswer(config, nodeFailuresQuestion, oneFailureAnswer, environment),
-      remainingPatch: patch,
-    }
+
+  // 2. The fix adds replicas to the control plane and to etcd. That answers "Nodes that may fail".
+  if (scalesUpControlPlaneAndEtcd(topologyBeforeFix, topologyAfterFix)) {
+    const answeredConfig = changeAnswer(config, nodeFailuresQuestion, oneFailureAnswer, environment)
+    return { answeredConfig, remainingPatch: patch }
   }
-  // All other fixes end here. Most of them keep the store, so the question has its answer already, and the
-  // config stays as it is.
-  return answerStoreQuestion(config, patch, newTopology, environment)
+
+  // 3. Any other fix answers at most "Backing store". Most fixes keep the store, so the config stays as it
+  //    is.
+  return answerStoreQuestion(config, patch, topologyAfterFix, environment)
 }
 
 function readTopology(config: Config, environment: ActionEnvironment): Topology {
@@ -77,49 +77,54 @@ function readTopology(config: Config, environment: ActionEnvironment): Topology 
 }
 
 /** Checks whether the fix replaces SQLite, and the control plane has several replicas afterwards. */
-function replacesSqliteWithSeveralReplicas(oldTopology: Topology, newTopology: Topology): boolean {
-  const replacesSqlite = oldTopology.declaredStore === 'sqlite' && newTopology.declaredStore !== 'sqlite'
-  return replacesSqlite && newTopology.controlPlaneReplicas > 1
+function replacesSqliteWithSeveralReplicas(before: Topology, after: Topology): boolean {
+  const replacesSqlite = before.declaredStore === 'sqlite' && after.declaredStore !== 'sqlite'
+  return replacesSqlite && after.controlPlaneReplicas > 1
 }
 
-function scalesUpControlPlaneAndEtcd(oldTopology: Topology, newTopology: Topology): boolean {
-  const scalesUpControlPlane = oldTopology.controlPlaneReplicas === 1 && newTopology.controlPlaneReplicas > 1
-  const scalesUpEtcd = oldTopology.etcdReplicas === 1 && newTopology.etcdReplicas > 1
+function scalesUpControlPlaneAndEtcd(before: Topology, after: Topology): boolean {
+  const scalesUpControlPlane = before.controlPlaneReplicas === 1 && after.controlPlaneReplicas > 1
+  const scalesUpEtcd = before.etcdReplicas === 1 && after.etcdReplicas > 1
   return scalesUpControlPlane && scalesUpEtcd
 }
 
 /** Switches from SQLite to another store, and answers "One node may fail". */
-function replaceSqlite(config: Config, newStore: Store, environment: ActionEnvironment): Config {
+function answerBothQuestions(config: Config, newStore: Store, environment: ActionEnvironment): Config {
   // SQLite with several replicas matches no answer about node failures. So the replicas are first reset to
   // the default of 1.
   const unsetReplicas = { op: 'unset', path: getReplicasPath('controlPlane').split('.') } as const
   let newConfig = applyEditsToConfig(buildFormState(config, environment), [unsetReplicas])
-  // "One node may fail" replaces SQLite with deployed etcd by itself, so only another store needs an answer
-  // of its own. We avoid a needless answer, because the wizard remembers which answer made a change. If the
-  // user later chooses that no node may fail, SQLite comes back only if "One node may fail" had replaced it.
+  // The answer "One node may fail" replaces SQLite with deployed etcd by itself. We leave that switch to this
+  // answer, because taking the answer back then restores SQLite too.
   if (newStore !== 'deployed-etcd') {
     newConfig = changeAnswer(newConfig, backingStoreQuestion, newStore, environment)
   }
   return changeAnswer(newConfig, nodeFailuresQuestion, oneFailureAnswer, environment)
 }
 
-/**
- * Answers "Backing store" with the store that the fix results in. The answer may give etcd more replicas than
- * the fix does. For example, it gives 5 if two nodes may fail, while the fix sets 3. The edit of the replicas
- * is then removed from the fix, so that the 5 replicas stay.
- */
+/** Answers "Backing store" with the store that the fix results in. */
 function answerStoreQuestion(
   config: Config,
   patch: ConfigPatch,
-  newTopology: Topology,
+  topologyAfterFix: Topology,
   environment: ActionEnvironment,
 ): PreparedFix {
-  const answeredConfig = changeAnswer(config, backingStoreQuestion, newTopology.declaredStore, environment)
+  const answeredConfig = changeAnswer(
+    config,
+    backingStoreQuestion,
+    topologyAfterFix.declaredStore,
+    environment,
+  )
   // `changeAnswer` returns the same object if the question already has that answer.
-  const hasStoreChanged = answeredConfig !== config
-  const hasMoreEtcdReplicas =
-    hasStoreChanged && readTopology(answeredConfig, environment).etcdReplicas > newTopology.etcdReplicas
-  if (!hasMoreEtcdReplicas) return { answeredConfig, remainingPatch: patch }
-  const edits = (patch.edits ?? []).filter(({ path }) => path.join('.') !== getReplicasPath('etcd'))
-  return { answeredConfig, remainingPatch: { ...patch, edits } }
+  if (answeredConfig === config) return { answeredConfig, remainingPatch: patch }
+
+  // The answer may give etcd more replicas than the fix does. For example, it gives 5 if two nodes may fail,
+  // while the fix sets 3. The fix must then not reduce the replicas again.
+  const etcdReplicasOfAnswer = readTopology(answeredConfig, environment).etcdReplicas
+  const etcdReplicasOfFix = topologyAfterFix.etcdReplicas
+  if (etcdReplicasOfAnswer > etcdReplicasOfFix) {
+    const edits = (patch.edits ?? []).filter(({ path }) => path.join('.') !== getReplicasPath('etcd'))
+    return { answeredConfig, remainingPatch: { ...patch, edits } }
+  }
+  return { answeredConfig, remainingPatch: patch }
 }

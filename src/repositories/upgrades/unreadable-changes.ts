@@ -1,0 +1,59 @@
+import { isSameJson } from '../../core/text/values/tree.ts'
+import type { ClusterSnapshot } from './repository-snapshot.ts'
+
+// Finds changes in the parts of a virtual cluster whose values we cannot read: encrypted values, sources such
+// as Secrets, and code that we cannot run. We can tell that such a part has changed, but not with what
+// effect.
+//
+// Each function compares two snapshots of one virtual cluster: before and after a change of its repository.
+
+/** Lists the names of the encrypted values that both snapshots have, but with different texts. */
+export function listChangedEncryptedNames(
+  before: ClusterSnapshot,
+  after: ClusterSnapshot,
+): readonly string[] {
+  const names: string[] = []
+  for (const [name, newText] of after.encryptedTexts) {
+    const oldText = before.encryptedTexts.get(name)
+    if (oldText !== undefined && oldText !== newText) names.push(name)
+  }
+  return names
+}
+
+/**
+ * Checks whether both snapshots refer to the same unreadable sources, such as
+ * `Secret audit, key values.yaml`.
+ */
+export function haveSameUnreadableSources(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
+  const oldNames = before.unreadableValueNames
+  const newNames = after.unreadableValueNames
+  return oldNames.size === newNames.size && [...oldNames].every((name) => newNames.has(name))
+}
+
+/** Checks whether the scripts and Terraform modules are the same in the parts that we could not evaluate. */
+export function haveSameUnevaluatedCode(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
+  const evaluatedFilePaths = new Set([...before.evaluatedFilePaths, ...after.evaluatedFilePaths])
+  return isSameJson(
+    listUnevaluatedCode(before, evaluatedFilePaths),
+    listUnevaluatedCode(after, evaluatedFilePaths),
+  )
+}
+
+/**
+ * Lists the unevaluated code of a snapshot. `unevaluatedInputs` has one entry for each command or Terraform
+ * block that installs the virtual cluster:
+ * - Its `fingerprint` is the source text that we could not evaluate. It is empty if there is no such text.
+ * - Its `mentionedFiles` are the paths and contents of the files to which that source text may refer.
+ */
+function listUnevaluatedCode(
+  { unevaluatedInputs }: ClusterSnapshot,
+  evaluatedFilePaths: ReadonlySet<string>,
+) {
+  return unevaluatedInputs
+    .filter(({ fingerprint }) => fingerprint !== '')
+    .map(({ fingerprint, mentionedFiles }) => ({
+      fingerprint,
+      // A change of an evaluated file already shows in the values, so such files are left out here.
+      unevaluatedFiles: mentionedFiles.filter(([filePath]) => !evaluatedFilePaths.has(filePath)),
+    }))
+}
