@@ -44,15 +44,17 @@ export interface CauseAssessment {
 
 export function assessCause(investigation: CauseInvestigation): CauseAssessment {
   const { cause, problemDetails, fileFacts } = investigation
-  const mayBeAnyCluster = couldBeAnyCluster(investigation)
+  const isPossiblyUnrelatedToVcluster = couldBeAnyCluster(investigation)
   const setting = findCauseSetting(investigation)
-  const names = resolveNamesForCause(investigation, {
+  // The texts and commands of a cause have placeholders, such as `$NS` for the namespace, or `$SIZE` for the
+  // value of the setting.
+  const placeholderValues = resolveNamesForCause(investigation, {
     valueOfCausingSetting: setting?.value ?? null,
-    isUnrelatedToVcluster: mayBeAnyCluster,
+    isUnrelatedToVcluster: isPossiblyUnrelatedToVcluster,
   })
   // Repair steps that change a cluster need more than a hint: both the cause and the affected virtual cluster
   // must be certain. Without that proof, only the safe steps are offered.
-  const isProven = !mayBeAnyCluster && isCauseProven(investigation, names)
+  const isProven = !isPossiblyUnrelatedToVcluster && isCauseProven(investigation, placeholderValues)
   const steps = listApplicableSteps(investigation)
   const allowedSteps = isProven
     ? { steps, hasWithheldSteps: false }
@@ -62,40 +64,47 @@ export function assessCause(investigation: CauseInvestigation): CauseAssessment 
     problem: problemDetails.problem,
     fileFacts,
     setting,
-    commandContext: buildCommandContext(investigation, { names, isProven }),
+    commandContext: buildCommandContext(investigation, { names: placeholderValues, isProven }),
     allowedSteps,
-    isVirtualClusterAssumed: mayBeAnyCluster && doesCauseAssumeVcluster(cause),
+    isVirtualClusterAssumed: isPossiblyUnrelatedToVcluster && doesCauseAssumeVcluster(cause),
     failedNode: findFailedNode(investigation),
     isReplicaDown: hasUnreadyReplica(investigation),
   }
 }
 
-/**
- * Finds the setting behind a cause. A cause lists the settings that it suspects, followed by settings that
- * only tell whether it applies. The result is the first of these that exists:
- * 1. A listed setting that the user's file sets.
- * 2. The setting in the error message.
- * 3. The first listed setting, unless the cause suspects no setting at all.
- */
+/** Finds the setting that is to blame for a cause, or returns null if there is none. */
 function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | null {
   const { cause, problemDetails, diagnosedCluster, referenceData, fileFacts } = investigation
   // No setting is to blame if the faulty object certainly belongs to something else.
   if (diagnosedCluster.isObjectOutsideVcluster) return null
   const { values } = fileFacts
-  const listedPaths = listApplicableSettings(investigation).map((path) => splitDottedPath(path))
-  const pathSetInFile = listedPaths.find((path) => values && getAtPath(values, path) !== undefined)
-  const hasSuspectSettings = (cause.suspectSettingPaths ?? []).length > 0
-  const fallbackPath = hasSuspectSettings ? listedPaths[0] : undefined
-  const settingPath = pathSetInFile ?? problemDetails.settingPath ?? fallbackPath
+  const pathsOfCause = listApplicableSettings(investigation).map((path) => splitDottedPath(path))
+
+  // The best candidate is a setting of the cause that the user's file sets.
+  const pathSetInFile = pathsOfCause.find((path) => values && getAtPath(values, path) !== undefined)
+  // The second best is the setting that the error message names.
+  const pathInMessage = problemDetails.settingPath
+  // The last resort is the first setting of the cause, although the user has not set it. We guess like that
+  // only if the table entry of the cause suspects some setting.
+  const doesCauseSuspectAnySetting = (cause.suspectSettingPaths ?? []).length > 0
+  const guessedPath = doesCauseSuspectAnySetting ? pathsOfCause[0] : undefined
+
+  const settingPath = pathSetInFile ?? pathInMessage ?? guessedPath
   return settingPath ? buildSettingAtFault(settingPath, values, referenceData.findSettingVersions) : null
 }
 
-/** Lists the dotted paths of the cause's settings that configure the faulty component. */
+/**
+ * Lists the dotted paths of the cause's settings that configure the faulty component. The settings that the
+ * cause suspects come first. The settings that only tell whether the cause applies follow.
+ */
 function listApplicableSettings({ cause, problemDetails, fileFacts }: CauseInvestigation): readonly string[] {
   const faultyComponent = problemDetails.problem.subject.role
+  // A cause may name settings of both the control plane and etcd. Those of etcd do not matter for a fault of
+  // the control plane.
   const paths = omitEtcdSettingsForControlPlaneFault(listSettingsOfCause(cause), faultyComponent)
-  // Causes usually name settings of the control plane. If etcd is faulty, for example, each path is replaced
-  // by etcd's equivalent, or by null if there is no equivalent.
+  // Most causes name only settings of the control plane. `fileFacts` was built for this error, so it can
+  // translate each path to the faulty component, such as etcd. The result is null if that component has no
+  // such setting.
   const componentPaths = paths.map((path) => fileFacts.findEquivalentPath(path))
   return componentPaths
     .filter((path) => path !== null)

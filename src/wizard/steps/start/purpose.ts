@@ -8,62 +8,69 @@ import {
 import { listSavedAnswers, withSavedAnswers } from '../../actions/saved-answers.ts'
 import { generateStartingPointValues } from './write.ts'
 
-// The purpose of a virtual cluster is development, staging or production. Unless the user chooses the
-// purpose, it is derived from the number of replicas. An edit could therefore change the purpose as a side
-// effect.
-//
-// To prevent that, this file "pins" the old purpose. A pinned purpose is stored exactly like a choice of the
-// user, and the config also gets a "pin marker". A purpose with the marker may be removed again. A purpose
-// without the marker is a real choice, and stays.
+// The purpose of a virtual cluster is development, staging or production. A config has its purpose in one of
+// three ways:
+// - Derived: the config stores no purpose, so the purpose follows from the number of replicas.
+// - Chosen: the config stores the purpose that the user has chosen.
+// - Pinned: the config stores a purpose on behalf of the wizard. The wizard pins the old purpose if an edit
+//   of the replicas would otherwise change a derived purpose. It removes the pin once that is no longer
+//   needed.
 
 type Purpose = Config['cluster']['intent']
 
-// The config has no field for the marker. So the marker is stored as a saved answer to a question that does
-// not exist.
-const markerQuestionId = 'purpose'
-
-function hasPinMarker(config: Config): boolean {
-  return listSavedAnswers(config, markerQuestionId).length > 0
-}
-
-function addPinMarker(config: Config): Config {
-  // Only the ID matters. The other fields are fillers that every saved answer must have.
-  const fillers = { answer: 'assumed', plain: {}, wanted: {} }
-  return withSavedAnswers(config, markerQuestionId, [{ choice: markerQuestionId, ...fillers }])
-}
-
-function removePinMarker(config: Config): Config {
-  return withSavedAnswers(config, markerQuestionId, [])
-}
+// Storing a purpose
 
 /**
- * A choice of the user is stored in two places: the purpose in `cluster.intent`, and this entry in
- * `cluster.confirmed`.
+ * Sets the purpose, and adds it to the facts that are confirmed. Without the confirmation, `development`
+ * would not count as stored, because it is also the default.
  */
-const purposeConfirmation = 'purpose'
-
-function pinPurpose(config: Config, purpose: Purpose): Config {
-  const purposePatch = buildConfirmingPatch(config, [purposeConfirmation], { cluster: { intent: purpose } })
-  return addPinMarker(applyPatch(config, purposePatch))
+function storePurpose(config: Config, purpose: Purpose): Config {
+  return applyPatch(config, buildConfirmingPatch(config, ['purpose'], { cluster: { intent: purpose } }))
 }
 
-/**
- * Undoes `pinPurpose`, so that the purpose is derived from the values again. It leaves a real choice alone.
- */
-function unpinPurpose(config: Config): Config {
-  if (!hasPinMarker(config)) return config
-  const otherConfirmations = config.cluster.confirmed?.filter((id) => id !== purposeConfirmation)
+/** Undoes `storePurpose`, so that the purpose is derived again. */
+function clearStoredPurpose(config: Config): Config {
+  const otherConfirmedFacts = config.cluster.confirmed?.filter((fact) => fact !== 'purpose')
   const cluster = {
     intent: defaultConfig.cluster.intent,
-    confirmed: otherConfirmations?.length ? otherConfirmations : undefined,
+    confirmed: otherConfirmedFacts?.length ? otherConfirmedFacts : undefined,
   }
-  return applyPatch(removePinMarker(config), { cluster })
+  return applyPatch(config, { cluster })
 }
 
-/** Turns a pinned purpose into a real choice. */
+// Telling a pinned purpose from a chosen one
+//
+// Both are stored in the same way, so a pinned purpose gets a marker. The config has no field for that
+// marker. Instead, we add an entry to the config's saved answers, under a question ID that no real question
+// has.
+
+const markerQuestionId = 'purpose'
+
+/**
+ * Only the question ID matters, which a saved answer calls `choice`. The other fields are required, but
+ * unused.
+ */
+const pinMarker = { choice: markerQuestionId, answer: 'assumed', plain: {}, wanted: {} }
+
+const hasPinMarker = (config: Config): boolean => listSavedAnswers(config, markerQuestionId).length > 0
+const addPinMarker = (config: Config): Config => withSavedAnswers(config, markerQuestionId, [pinMarker])
+const removePinMarker = (config: Config): Config => withSavedAnswers(config, markerQuestionId, [])
+
+/** Turns a pinned purpose into a chosen one. */
 export function markPurposeAsUserChosen(config: Config): Config {
   return hasPinMarker(config) ? removePinMarker(config) : config
 }
+
+function pinPurpose(config: Config, purpose: Purpose): Config {
+  return addPinMarker(storePurpose(config, purpose))
+}
+
+/** Turns a pinned purpose into a derived one. A chosen purpose stays. */
+function unpinPurpose(config: Config): Config {
+  return hasPinMarker(config) ? clearStoredPurpose(removePinMarker(config)) : config
+}
+
+// Keeping the purpose during an edit
 
 /**
  * Returns `newConfig` with the purpose of `oldConfig`. For example, "Highly available" stays production after
@@ -91,10 +98,11 @@ function resolveStartingPointPurpose(config: Config): Purpose {
 
 /** Gives the config this purpose, with a pin only if one is needed. */
 function ensurePurpose(config: Config, purpose: Purpose): Config {
-  // No pin is needed if the number of replicas or a real choice already gives the purpose.
   const unpinnedConfig = unpinPurpose(config)
-  if (resolvePurpose(unpinnedConfig) === purpose) return unpinnedConfig
-  // The config may still have the right pin from an earlier edit.
-  if (resolvePurpose(config) === purpose) return config
+  const isRightWithoutPin = resolvePurpose(unpinnedConfig) === purpose
+  if (isRightWithoutPin) return unpinnedConfig
+  const isAlreadyPinnedRight = resolvePurpose(config) === purpose
+  if (isAlreadyPinnedRight) return config
+  // The pin replaces any other purpose, whether that was derived or chosen.
   return pinPurpose(unpinnedConfig, purpose)
 }
