@@ -27,98 +27,19 @@ import { resolveDeploymentMode } from './assumptions/assume.ts'
 // Many functions pass on `fastEncodings`. These are optional encoders, such as for base64, that only speed up
 // the rendering.
 
-/** Caches the rendered running release, which most edits do not affect. */
-const runningReleaseCache = new WeakMap<
-  RunningReleaseState,
-  { readonly config: Config; readonly release: RenderedRelease }
->()
+// Part 1: render a release.
 
-/**
- * Caches the upgrades to intermediate versions for each running release, which most edits do not affect
- * either.
- */
-const upgradeCache = new WeakMap<
-  RenderedRelease,
-  { readonly key: string; readonly upgrades: readonly IntermediateUpgrade[] }
->()
-
-/**
- * Returns the effects of the config on the running virtual cluster, or null if there is none or its chart is
- * not loaded.
- * @param renderedConfig the result of `renderConfig`, if the caller already has it
- * @param followsUpgradePlan whether the user upgrades one minor version at a time, instead of directly
- */
-export function analyseRunningChanges(
-  config: Config,
-  loadedChart: LoadedChart,
-  fastEncodings?: ChartRenderEncoders,
-  renderedConfig?: RenderedConfig,
-  followsUpgradePlan = false,
-): ChangeAnalysis | null {
-  const runningReleaseAsRendered = renderRunningRelease(config, loadedChart, fastEncodings)
-  if (!runningReleaseAsRendered) return null
-  const newRelease = toRenderedRelease(
-    config,
-    renderedConfig ?? renderConfig(config, loadedChart, fastEncodings),
-  )
-  // The running values may not show the deployment mode: a cluster on the Docker driver is often created
-  // without any values. So the running release takes the mode of the new release.
-  const runningRelease = withDeploymentMode(runningReleaseAsRendered, newRelease.deploymentMode)
-  const effects = followsUpgradePlan
-    ? listStepwiseUpgradeEffects(
-        runningRelease,
-        newRelease,
-        buildUpgradeCharts(config, loadedChart, newRelease, fastEncodings),
-      )
-    : listChangeEffects(runningRelease, newRelease)
-  const hasMissingValues = isChangeImpactUnknown(config)
-  const comparison = { runningRelease, newRelease, effects, hasMissingValues }
-  return {
-    ...comparison,
-    chart: loadedChart,
-    render: (overrides) => renderReleaseForComparison({ ...config, overrides }, loadedChart, fastEncodings),
-    describeWorstEffect: createWorstEffectDescriber(comparison),
-  }
-}
-
-/** Renders a config into a release that can be compared with another release. */
+/** Renders a config, and returns the result as a release that can be compared with another release. */
 export function renderReleaseForComparison(
   config: Config,
   loadedChart: LoadedChart,
   fastEncodings?: ChartRenderEncoders,
 ): RenderedRelease {
-  return toRenderedRelease(config, renderConfig(config, loadedChart, fastEncodings))
+  return toRelease(config, renderConfig(config, loadedChart, fastEncodings))
 }
 
-/**
- * Returns a config that says which patch release to render.
- *
- * For example, 0.24.1 may run while the loaded chart is 0.24.2. `renderConfig` then renders 0.24.1, unless
- * the flag `isPatched` of the running release asks for the upgrade to 0.24.2.
- */
-function selectPatchRelease(config: Config, patchRelease: 'loaded' | 'running'): Config {
-  const { cluster } = config
-  if (!cluster.previous) return config
-  const previous = { ...cluster.previous, isPatched: patchRelease === 'loaded' }
-  return { ...config, cluster: { ...cluster, previous } }
-}
-
-/** Renders `overrides` with exactly the version of `loadedChart`, even if an older patch release runs. */
-export function renderReleaseWithExactChart(
-  config: Config,
-  loadedChart: LoadedChart,
-  overrides: JsonObject,
-  fastEncodings?: ChartRenderEncoders,
-): RenderedRelease {
-  const configToRender = {
-    ...selectPatchRelease(config, 'loaded'),
-    chart: loadedChart.catalog.minor,
-    overrides,
-  }
-  return renderReleaseForComparison(configToRender, loadedChart, fastEncodings)
-}
-
-function toRenderedRelease(config: Config, renderedConfig: RenderedConfig): RenderedRelease {
+/** Combines a config and the output of its chart into a release. */
+function toRelease(config: Config, renderedConfig: RenderedConfig): RenderedRelease {
   const { catalog, effectiveValues, rejections, renderResult } = renderedConfig
   const hasRenderingFailed = renderResult && !renderResult.ok
   return {
@@ -135,10 +56,89 @@ function toRenderedRelease(config: Config, renderedConfig: RenderedConfig): Rend
 }
 
 /**
- * Renders the running values with the release name and host cluster of the config. Returns null if nothing is
- * running, or its chart is not loaded.
+ * Returns a copy of the config that renders the given patch release, whatever the user has chosen.
+ *
+ * For example, 0.24.1 runs, and the latest patch release is 0.24.2. The user can choose whether to upgrade to
+ * 0.24.2. The config stores that choice as `isPatched`, and rendering follows the choice.
  */
-function renderRunningRelease(
+function overridePatchChoice(config: Config, patchRelease: 'latest' | 'running'): Config {
+  const { cluster } = config
+  if (!cluster.previous) return config
+  const previous = { ...cluster.previous, isPatched: patchRelease === 'latest' }
+  return { ...config, cluster: { ...cluster, previous } }
+}
+
+/** Renders `overrides` with exactly the version of `loadedChart`, even if an older patch release runs. */
+export function renderReleaseWithExactChart(
+  config: Config,
+  loadedChart: LoadedChart,
+  overrides: JsonObject,
+  fastEncodings?: ChartRenderEncoders,
+): RenderedRelease {
+  // A loaded chart is the latest patch release of its minor version.
+  const configToRender = {
+    ...overridePatchChoice(config, 'latest'),
+    chart: loadedChart.catalog.minor,
+    overrides,
+  }
+  return renderReleaseForComparison(configToRender, loadedChart, fastEncodings)
+}
+
+// Part 2: compare the running release with the new one.
+
+/**
+ * Returns the effects of the config on the running virtual cluster, or null if there is none or its chart is
+ * not loaded.
+ * @param renderedConfig the output of the chart for `config`, if the caller already has it
+ * @param followsUpgradePlan whether the user upgrades one minor version at a time, instead of directly
+ */
+export function analyseRunningChanges(
+  config: Config,
+  loadedChart: LoadedChart,
+  fastEncodings?: ChartRenderEncoders,
+  renderedConfig?: RenderedConfig,
+  followsUpgradePlan = false,
+): ChangeAnalysis | null {
+  let runningRelease = getRunningRelease(config, loadedChart, fastEncodings)
+  if (!runningRelease) return null
+  const newRelease = toRelease(config, renderedConfig ?? renderConfig(config, loadedChart, fastEncodings))
+
+  // The running values may not show the deployment mode: a cluster on the Docker driver is often created
+  // without any values. So the running release takes the mode of the new release. It is copied only if the
+  // mode differs, because a cache would not recognise the copy.
+  const { deploymentMode } = newRelease
+  if (runningRelease.deploymentMode !== deploymentMode) runningRelease = { ...runningRelease, deploymentMode }
+
+  const effects = followsUpgradePlan
+    ? listStepwiseUpgradeEffects(
+        runningRelease,
+        newRelease,
+        buildUpgradeCharts(config, loadedChart, newRelease, fastEncodings),
+      )
+    : listChangeEffects(runningRelease, newRelease)
+  // The impact is unknown if we have only a part of the running or the new values. For example, a shared link
+  // leaves out secrets.
+  const hasMissingValues = isChangeImpactUnknown(config)
+  const comparison = { runningRelease, newRelease, effects, hasMissingValues }
+  return {
+    ...comparison,
+    chart: loadedChart,
+    render: (overrides) => renderReleaseForComparison({ ...config, overrides }, loadedChart, fastEncodings),
+    describeWorstEffect: createWorstEffectDescriber(comparison),
+  }
+}
+
+/** Caches the rendered running release, which most edits do not affect. */
+const runningReleaseCache = new WeakMap<
+  RunningReleaseState,
+  { readonly config: Config; readonly release: RenderedRelease }
+>()
+
+/**
+ * Returns the running release, rendered with the release name and host cluster of the config. Returns null if
+ * nothing is running, or its chart is not loaded.
+ */
+function getRunningRelease(
   config: Config,
   loadedChart: LoadedChart,
   fastEncodings?: ChartRenderEncoders,
@@ -158,7 +158,7 @@ function renderRunningRelease(
   if (isCacheValid) return cached.release
 
   const runningConfig = {
-    ...selectPatchRelease(config, 'running'),
+    ...overridePatchChoice(config, 'running'),
     chart: runningMinor,
     overrides: runningValues,
   }
@@ -168,17 +168,6 @@ function renderRunningRelease(
   }
   runningReleaseCache.set(previous, { config, release })
   return release
-}
-
-/**
- * Returns the release with this deployment mode. An unchanged release stays the same object, because it is a
- * key of `upgradeCache`.
- */
-function withDeploymentMode(
-  release: RenderedRelease,
-  deploymentMode: RenderedRelease['deploymentMode'],
-): RenderedRelease {
-  return release.deploymentMode === deploymentMode ? release : { ...release, deploymentMode }
 }
 
 /**
@@ -198,6 +187,12 @@ function buildUpgradeCharts(
     }),
   }
 }
+
+/** Caches the upgrades to intermediate versions for each running release. Most edits do not affect them. */
+const upgradeCache = new WeakMap<
+  RenderedRelease,
+  { readonly key: string; readonly upgrades: readonly IntermediateUpgrade[] }
+>()
 
 /** Lists the combined effects of upgrading one minor version at a time, as the upgrade plan does. */
 function listStepwiseUpgradeEffects(

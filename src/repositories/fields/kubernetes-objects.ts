@@ -23,14 +23,13 @@ import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
 // - A source says where a chart or files come from. In Flux, a source is a separate object, such as a
 //   HelmRepository. In Argo CD, a source is a part of an Application.
 //
-// The `fieldRoles` of an object say what a change of each field means. The `pairingKey` of an object finds
-// its counterpart after the change.
-
-const applicationTemplatePath = ['spec', 'template']
+// The `fieldRoles` of an object say what a change of each field means. An object from before the change is
+// compared with the object that has the same `pairingKey` after the change.
 
 /**
  * Converts the objects of a release in an evaluated repository. Objects of unsupported kinds are left out.
- * @param appliedObjects the release's own object, followed by its owners, the nearest first
+ * @param appliedObjects the release's own object, followed by its owners, the nearest first. Each comes with
+ *   its Flux sources.
  */
 export function convertToInstallerObjects(
   appliedObjects: readonly TracedOwner[],
@@ -59,10 +58,9 @@ export function readInstallerObjectsInDocument(
   const objectStore = new ObjectStore()
   for (const otherObject of otherObjects) objectStore.add(otherObject)
 
-  const template = getKind(object) === 'ApplicationSet' ? getTracedMap(object, applicationTemplatePath) : null
-  const convertedObjects = template
-    ? convertApplicationSet(object, template)
-    : convertWithSources({ object, sources: listFluxSourceChain(object, objectStore) }, { isOwner: false })
+  const convertedObjects =
+    convertIfApplicationSet(object) ??
+    convertWithSources({ object, sources: listFluxSourceChain(object, objectStore) }, { isOwner: false })
 
   // If the object is embedded in a document such as a ResourceSet, that document is an owner.
   const isEmbedded = objectPath.length > 0
@@ -71,21 +69,32 @@ export function readInstallerObjectsInDocument(
   return convertedObjects
 }
 
+const applicationTemplatePath = ['spec', 'template']
+
 /**
- * An ApplicationSet generates an Application from its template, so it plays two roles. Its template is the
- * release's own object, and the ApplicationSet as a whole is the owner.
+ * Converts an ApplicationSet, which generates an Application from its template. The template stands in for
+ * that Application, so it is the release's own object. The ApplicationSet as a whole is its owner.
+ *
+ * Returns null unless the object is an ApplicationSet with a template.
  */
-function convertApplicationSet(applicationSet: TracedMap, template: TracedMap): readonly InstallerObject[] {
-  // The template is shown under the kind and name of the ApplicationSet. But it is paired like an
-  // Application, so that it can be compared with an Application on the other side of the change.
-  const identity = { kind: 'ApplicationSet', name: getName(applicationSet), pairingKey: 'Application' }
+function convertIfApplicationSet(object: TracedMap): readonly InstallerObject[] | null {
+  if (getKind(object) !== 'ApplicationSet') return null
+  const template = getTracedMap(object, applicationTemplatePath)
+  if (!template) return null
   const templateAndSources = listApplicationAndSources({
-    identity,
+    identity: {
+      // Messages show the kind and name that the user finds in the file.
+      kind: 'ApplicationSet',
+      name: getName(object),
+      // If the user replaces an Application with an ApplicationSet, the template must be compared with that
+      // Application. So the template has the key of an Application.
+      pairingKey: 'Application',
+    },
     content: template,
     contentPath: applicationTemplatePath,
     isOwner: false,
   })
-  return [...templateAndSources, ...convertOwner(applicationSet)]
+  return [...templateAndSources, ...convertOwner(object)]
 }
 
 /** Converts an owner that is read without its repository. We do not look up its Flux sources then. */
@@ -105,7 +114,8 @@ function convertWithSources(
     // A release has only one object of its own, so the kind is enough as its key: `HelmRelease`. There can be
     // several owners, so their keys include the name: `Kustomization flux-system/apps`.
     pairingKey: isOwner ? formatOwnerKey(object) : kind,
-    // Several owners can apply the same object, for example if two Kustomizations include its folder.
+    // `appliedBy` lists the owners that apply this object directly. There are several if, for example, two
+    // Kustomizations include its folder.
     directOwnerKeys: appliedBy?.map(formatOwnerKey),
   }
   if (kind === 'Application')
@@ -135,13 +145,7 @@ function listChainedFluxSources(
     const isOciChart = kind === 'OCIRepository' && chainStart.kind === 'HelmRelease'
     const fieldRoles = isOciChart ? ociChartFieldRoles : findFieldRoles(kind)
     if (!fieldRoles) break
-    // Each source is named by the object before it in the chain, in a field such as `spec.sourceRef`.
     const referrer = convertedSources.at(-1) ?? chainStart
-    const referringField = {
-      // The pairing key identifies the referrer, and the dotted path identifies its field.
-      key: referrer.pairingKey,
-      field: findSourceReferenceField(referrer.content)?.join('.') ?? '',
-    }
     // For a HelmRelease, the HelmChart gets the key `HelmRelease chart`, and the repository
     // `HelmRelease source`.
     const keySuffix = kind === 'HelmChart' ? 'chart' : 'source'
@@ -151,7 +155,12 @@ function listChainedFluxSources(
       pairingKey: `${chainStart.pairingKey} ${keySuffix}`,
       fieldRoles,
       content: source,
-      referringField,
+      // The object before a source names it in a field such as `spec.sourceRef`. We record that field, so
+      // that the comparison can look at the source itself instead of at its name.
+      referringField: {
+        key: referrer.pairingKey,
+        field: findSourceReferenceField(referrer.content)?.join('.') ?? '',
+      },
     })
   }
   return convertedSources

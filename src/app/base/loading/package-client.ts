@@ -21,11 +21,11 @@ export interface OpenRequest {
   readonly language: LanguageId
 }
 
+/**
+ * Asks the worker to render the chart, or to trace it. A trace finds the settings behind each line of the
+ * manifests. It advances by one step for each request.
+ */
 export interface RenderRequest extends RenderJob {
-  /**
-   * A trace finds the settings behind each line of the manifests. It advances by one step for each request.
-   * All requests of one trace have the same `key`.
-   */
   readonly kind: 'render' | 'trace'
 }
 
@@ -85,35 +85,42 @@ export async function openPackageInWorker(
 /** Creates a client that starts its worker on demand. */
 function createChartClient(connectWorker: PackageWorkerConnector, source: PackageSource): ChartClient {
   const now = Date.now()
-  // The promise of `worker.sendAndAwaitResult` resolves with the reply that `onReply` passes on.
-  const worker: WorkerClient<PackageRequest, PackageReply, PackageReply> = new WorkerClient(connectWorker, {
-    onReply: (reply) => {
-      if (reply.kind === 'started') {
-        // The time limit for opening the chart begins now, so that loading the script does not count.
-        worker.startFailureTimer(timeoutMs)
-      } else {
-        worker.stopFailureTimer()
-        worker.resolvePendingRequests(reply)
-      }
-    },
+  // A `WorkerClient` keeps the pending requests of a worker, and has a failure timer. If the timer runs out
+  // or the worker crashes, it stops the worker, and resolves the pending requests with null.
+  type RequestResult = PackageReply
+  const worker = new WorkerClient<PackageRequest, PackageReply, RequestResult>(connectWorker, {
+    onReply: handleReply,
   })
 
-  function open(): Promise<PackageReply | null> {
-    worker.start()
-    return worker.sendAndAwaitResult(() =>
-      worker.post({ kind: 'open', source, now, language: getLanguageId() }),
-    )
+  function handleReply(reply: PackageReply): void {
+    if (reply.kind === 'started') {
+      // The time limit for opening the chart begins now, so that loading the script does not count.
+      worker.startFailureTimer(timeoutMs)
+      return
+    }
+    // Only one request is pending at a time, so the reply belongs to that request.
+    worker.stopFailureTimer()
+    worker.resolvePendingRequests(reply)
   }
 
-  function sendWithTimeLimit(request: RenderRequest): Promise<PackageReply | null> {
-    worker.startFailureTimer(timeoutMs)
+  /** Registers a request as pending, and then posts it to the worker. */
+  function postAndAwaitReply(request: PackageRequest): Promise<PackageReply | null> {
     return worker.sendAndAwaitResult(() => worker.post(request))
   }
 
-  function send(request: RenderRequest): Promise<PackageReply | null> {
-    if (worker.isRunning) return sendWithTimeLimit(request)
-    // The worker was never started, or was stopped after a failure or timeout.
-    return open().then((reply) => (reply?.kind === 'opened' ? sendWithTimeLimit(request) : reply))
+  function open(): Promise<PackageReply | null> {
+    worker.start()
+    return postAndAwaitReply({ kind: 'open', source, now, language: getLanguageId() })
+  }
+
+  async function send(request: RenderRequest): Promise<PackageReply | null> {
+    if (!worker.isRunning) {
+      // The worker was never started, or was stopped after a failure or timeout.
+      const openReply = await open()
+      if (openReply?.kind !== 'opened') return openReply
+    }
+    worker.startFailureTimer(timeoutMs)
+    return postAndAwaitReply(request)
   }
 
   return { open, send }
@@ -141,6 +148,7 @@ function createRemoteTracer(client: ChartClient): Tracer {
   let traceCount = 0
   return async function* (input) {
     traceCount++
+    // The worker continues a trace if a request has the same `key` as the one before.
     const nextStepRequest = { ...input, kind: 'trace', key: String(traceCount) } as const
     for (;;) {
       const reply = await sendInTurn(nextStepRequest)

@@ -23,12 +23,10 @@ import {
 import { chooseDeploymentEvidence } from './upgrades.ts'
 import { buildHostlessApplyBlocks } from './without-host.ts'
 
-// Orders the steps that carry out one upgrade of a plan. The main step applies the new chart and values. The
-// effects of the upgrade, such as a changed immutable field, decide which manual steps come before and after
-// it.
+// Orders the steps that carry out one upgrade of a plan.
 //
-// A step that deals with an effect is called a "remedy step". `remedyStepIds` lists all of these in their
-// order, with the main step among them. Each step has a "writer", which returns its title and its commands.
+// The "main step" applies the new chart and values. A "remedy step" deals with an effect of the upgrade. For
+// example, if an immutable field of the StatefulSet changes, a remedy step deletes the StatefulSet first.
 
 /**
  * Shell variables that replace the versions and the file in commands, so that several upgrades can share
@@ -50,7 +48,7 @@ export function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): rea
   return hasHostCluster ? buildStepsOnHost(input, upgrade) : buildHostlessSteps(input, upgrade)
 }
 
-/** Standalone and the Docker driver have no manual steps. */
+/** Standalone and the Docker driver need no remedy steps. */
 function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
   const change = { oldRelease: upgrade.from, newRelease: upgrade.to }
   const files: Pick<ChangeToApply, 'valuesFile' | 'overridingValuesFiles'> = {
@@ -65,23 +63,31 @@ function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly
     blocks: buildCommands({}),
     buildCommands,
   }
+  // The plan may have a Git patch that changes the user's files. A step before the main step applies it.
   return [...buildPatchStepsWithWarning(input, upgrade), mainStep]
 }
 
-/** Builds the required manual steps and the main step, each after the preparations that it needs. */
+/** Builds the required remedy steps and the main step, each after the preparations that it needs. */
 function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
-  // An installation has what commands must know about a release, such as the names of its objects. It is null
-  // if the control plane does not run in pods.
-  const oldInstallation = buildRunbookContextOfState(input, upgrade.from)
-  const newInstallation = buildRunbookContextOfState(input, upgrade.to)
-  if (!oldInstallation || !newInstallation) return []
+  // A context has what commands must know about a release, such as the names of its objects. It is null only
+  // without a host cluster.
+  const contextBeforeChange = buildRunbookContextOfState(input, upgrade.from)
+  const contextAfterChange = buildRunbookContextOfState(input, upgrade.to)
+  if (!contextBeforeChange || !contextAfterChange) return []
 
   const stepIds = listStepIdsInOrder(upgrade)
-  const pause = planPause(stepIds, input, upgrade, { isAlreadyPaused: oldInstallation.isGitOpsPaused })
+
+  // There are two preparations: pausing Flux or Argo CD, which would undo changes made by hand, and updating
+  // the user's files. A preparation inserts `extraSteps` before the first step that needs it, and puts
+  // `notices` at the top of that step.
+  const pause = planPause(stepIds, input, upgrade, { isAlreadyPaused: contextBeforeChange.isGitOpsPaused })
   const fileUpdate = planFileUpdate(stepIds, input, upgrade)
+  const hasPauseStep = pause.extraSteps.length > 0
+
+  // Each step has a "writer", which turns this input into the step's title and commands.
   const writerInput: UpgradeContext = {
-    contextBeforeChange: oldInstallation,
-    contextAfterChange: newInstallation,
+    contextBeforeChange,
+    contextAfterChange,
     effects: upgrade.effects,
     installer: getInstallerForCommands(input),
     valuesFile: upgrade.file,
@@ -90,8 +96,11 @@ function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly C
     // tag, or the age of the pods.
     ...chooseDeploymentEvidence(upgrade.from, upgrade.to),
     rollback: buildRollbackIfUseful(input, upgrade),
-    obsoleteObjects: findObsoleteObjects(oldInstallation.view.manifests, newInstallation.view.manifests),
-    isInstallerPaused: pause.extraSteps.length > 0,
+    obsoleteObjects: findObsoleteObjects(
+      contextBeforeChange.view.manifests,
+      contextAfterChange.view.manifests,
+    ),
+    isInstallerPaused: hasPauseStep,
   }
 
   const steps: ChangeStep[] = []
@@ -104,11 +113,13 @@ function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly C
   return steps
 }
 
+/** Lists the IDs of the required remedy steps, with the main step in its place among them. */
 function listStepIdsInOrder(upgrade: PlannedUpgrade): readonly RemedyStepId[] {
   const requiredStepIds = listRequiredStepIds(upgrade)
   // The step `choose-the-time` is left out, because the plan has one maintenance window for all upgrades.
   const isRequired = (stepId: RemedyStepId): boolean =>
     requiredStepIds.has(stepId) && stepId !== 'choose-the-time'
+  // `remedyStepIds` gives the order. It includes the main step, to show which remedies come before it.
   return remedyStepIds.filter((stepId) => stepId === mainStepId || isRequired(stepId))
 }
 
@@ -128,7 +139,8 @@ function buildRollbackIfUseful(input: PlanInput, upgrade: PlannedUpgrade): reado
  */
 function listSecretValuesFiles({ files }: PlanInput, upgrade: PlannedUpgrade): readonly string[] {
   if (files?.secretValuesFile === undefined) return []
-  const appliesNewValuesFile = upgrade.file === files.newStateFile
+  const newValuesFile = files.newStateFile
+  const appliesNewValuesFile = upgrade.file === newValuesFile
   return appliesNewValuesFile ? [files.secretValuesFile] : []
 }
 

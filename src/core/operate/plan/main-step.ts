@@ -16,34 +16,35 @@ import { formatPlanEdit } from './upgrades.ts'
 // A plan consists of one or more upgrades. The main step of an upgrade applies its chart and values. This
 // file writes the step's title, and the text before its commands.
 //
-// The new chart and values reach the installer in one of three ways:
-// - The plan has Git patches, which change the user's files.
-// - The printed command takes a values file and a version, as `helm upgrade` does.
-// - The user edits their own file, such as a HelmRelease, by hand.
-//
 // An upgrade names up to two files:
 // - `file` is the file that the installer deploys, such as values.yaml or the file of the HelmRelease.
 // - `addedFileName` is set if the plan comes with a file of its own that has the values for this upgrade. For
 //   example, the user has no values for an intermediate version.
 
 /**
- * Each upgrade has an ID. An upgrade to an intermediate version has one like `to-0.31`. This ID belongs to
- * the upgrade that reaches the new chart and values.
+ * How the new chart and values reach the installer:
+ * - `git-patch`: the plan has Git patches, which change the user's files.
+ * - `command`: the plan prints a command with a values file and a version, such as `helm upgrade`.
+ * - `by-hand`: the user edits their own file, such as a HelmRelease.
+ */
+type DeliveryMethod = 'git-patch' | 'command' | 'by-hand'
+
+function getDeliveryMethod(input: PlanInput): DeliveryMethod {
+  if (input.patchesByUpgradeId !== undefined) return 'git-patch'
+  return doesCommandTakeValuesFile(input) ? 'command' : 'by-hand'
+}
+
+/**
+ * The ID of the upgrade that reaches the new chart and values. The other upgrades have IDs such as `to-0.31`
+ * and `kubernetes-1.34`.
  */
 export const lastChartUpgradeId = 'upgrade'
 
-/**
- * An upgrade is direct if it is the first of the plan, and already reaches the new chart. The first upgrade
- * is the one that starts at the running chart.
- */
+/** Checks whether an upgrade leads straight from the running chart to the new chart. */
 function isDirectUpgrade(input: PlanInput, { id, from }: PlannedUpgrade): boolean {
   const startsAtRunningChart = from.catalog === input.runningRelease.catalog
   const reachesNewChart = id === lastChartUpgradeId
   return startsAtRunningChart && reachesNewChart
-}
-
-function hasGitPatches(input: PlanInput): boolean {
-  return input.patchesByUpgradeId !== undefined
 }
 
 /**
@@ -56,10 +57,10 @@ export function chooseMainStepTitle(
   installerTitle: string,
 ): string {
   const { id, targetVersionLabel } = upgrade
-  const changesAnyVersion = targetVersionLabel !== ''
-  if (!changesAnyVersion) return installerTitle
-  const mustEditFilesByHand = !doesCommandTakeValuesFile(input) && !hasGitPatches(input)
-  if (mustEditFilesByHand && isDirectUpgrade(input, upgrade)) return installerTitle
+  // The label names the new version, such as `0.31`. It is empty if the upgrade has no new version.
+  const changesOnlyValues = targetVersionLabel === ''
+  if (changesOnlyValues) return installerTitle
+  if (getDeliveryMethod(input) === 'by-hand' && isDirectUpgrade(input, upgrade)) return installerTitle
   const changesOnlyKubernetes = upgrade.kubernetesOnlyEdit !== undefined
   if (changesOnlyKubernetes) {
     // Such an upgrade has an ID like `kubernetes-1.34`.
@@ -107,7 +108,7 @@ function buildImageChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): read
 /** Lists how the upgrade changes the values. */
 function buildValueChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
   const valueChanges = upgrade.changes
-  if (valueChanges.length === 0 || hasGitPatches(input)) return []
+  if (valueChanges.length === 0 || getDeliveryMethod(input) === 'git-patch') return []
   const fileWithNewValues = upgrade.addedFileName ?? upgrade.file
   return [
     runbookBlock.introduction(t`${fileWithNewValues} has these changes:`),
@@ -120,17 +121,19 @@ function buildValueChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): read
  * them.
  */
 function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
-  if (hasGitPatches(input)) return []
+  const deliveryMethod = getDeliveryMethod(input)
+  if (deliveryMethod === 'git-patch') return []
   const { from, to, kubernetesOnlyEdit } = upgrade
-  const fileLabel = getFileLabel(input, upgrade)
+  const fileLabel = isDeployedFileNameCertain(input) ? upgrade.file : t`your file`
   if (kubernetesOnlyEdit) {
     return [runbookBlock.introduction(t`In ${fileLabel}, set ${formatPlanEdit(input, kubernetesOnlyEdit)}`)]
   }
-  if (doesCommandTakeValuesFile(input)) return []
+  if (deliveryMethod === 'command') return []
 
   const { chartVersion } = to.catalog
-  // Charts before 0.20 have another format of values. We convert such a release to a newer chart before we
-  // plan. So the plan may show no change of version, although the user's file still names the old chart.
+  // We cannot render charts before 0.20. If 0.19 runs, for example, `from` has a newer chart in its place,
+  // which may equal the chart of `to`. The user's file still names 0.19, so the user must change it all the
+  // same.
   const isLegacyChartRunning = input.hasLegacyValuesFormat === true
   const changesChart = isLegacyChartRunning || chartVersion !== from.catalog.chartVersion
   const versionSentence = changesChart ? describeVersionChange(input, fileLabel, chartVersion) : ''
@@ -138,20 +141,17 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
   return text === '' ? [] : [runbookBlock.introduction(text)]
 }
 
-/**
- * Returns the name of the file that the installer deploys, or "your file" if we are not sure of that name.
- */
-function getFileLabel(input: PlanInput, upgrade: PlannedUpgrade): string {
-  return isDeployedFileNameCertain(input) ? upgrade.file : t`your file`
-}
-
-function isDeployedFileNameCertain({ installer, files }: PlanInput): boolean {
-  // An installer such as Helm deploys a values file. If it also has inputs that we do not know, the file to
-  // edit may be among them.
-  if (getInstallerOperations(installer).takesValuesFile) return installer.areInputsKnown !== false
+/** Checks whether we are sure of the name of the file that the installer deploys. */
+function isDeployedFileNameCertain(input: PlanInput): boolean {
+  // If the plan prints a command such as `helm upgrade`, the deployed file is the one in that command.
+  if (getDeliveryMethod(input) === 'command') return true
+  // Helm gets no such command if the release also has inputs that we do not know. The file to edit may be
+  // among them.
+  const isInstallerLikeHelm = getInstallerOperations(input.installer).takesValuesFile
+  if (isInstallerLikeHelm) return false
   // Any other installer deploys a file such as a HelmRelease. We know its name only if the user gave us that
   // file with the new release in it.
-  return files?.newStateFile !== undefined
+  return input.files?.newStateFile !== undefined
 }
 
 /** Returns an empty text if the values stay the same. */
