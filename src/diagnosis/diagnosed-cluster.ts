@@ -11,8 +11,10 @@ import type { DiagnosisInput } from './input.ts'
 import { unknownNameWords } from './template-words.ts'
 
 // Works out which virtual cluster an error in pasted output belongs to, and compares it with the release that
-// the user asks about. In this file, `cluster` always means a virtual cluster. The "subject" is the object
-// that the line with the error is about, such as a pod.
+// the user asks about. In this file, `cluster` always means a virtual cluster.
+//
+// The error is called a "problem". Its "subject" is the object that the line with the error is about, such as
+// a pod. The "evidence" is the pasted output, parsed into lines and objects.
 
 /** What is known about the virtual cluster that an error belongs to. */
 export interface DiagnosedCluster {
@@ -46,18 +48,19 @@ export function identifyDiagnosedCluster(
   outputWithClusters: OutputWithClusters,
   input: DiagnosisInput,
 ): DiagnosedCluster {
-  const parsedOutput = outputWithClusters.evidence
+  const { evidence } = outputWithClusters
   const { subject } = problem
   const requestedRelease = input.release ?? {}
   // The role `other` is proof that the subject is not part of vCluster. Without proof, the role is `unknown`.
   const isObjectOutsideVcluster = subject.role === 'other'
   const cluster = isObjectOutsideVcluster ? null : findClusterOfSubject(subject, outputWithClusters)
   const namespace =
-    findNamespaceInOutput(problem, cluster, parsedOutput) ?? findRequestedNamespace(cluster, requestedRelease)
-  // A command for a known cluster has the right name. A command that has only placeholders, such as NAME,
-  // cannot run until the user fills them in. Only a guessed name is risky.
+    findNamespaceInOutput(problem, cluster, evidence) ?? findRequestedNamespace(cluster, requestedRelease)
+  // If we have settled on a cluster, the commands name that cluster. Otherwise, the commands might take their
+  // name from an unrelated object. They are then safe only if they have nothing but placeholders, such as
+  // NAME.
   const areCommandsSafe =
-    cluster !== null || wouldCommandsHaveOnlyPlaceholders(subject, requestedRelease, parsedOutput)
+    cluster !== null || wouldCommandsHaveOnlyPlaceholders(subject, requestedRelease, evidence)
   return {
     cluster,
     namespace,
@@ -66,10 +69,10 @@ export function identifyDiagnosedCluster(
       !isObjectOutsideVcluster && mayDifferFromRequestedRelease(cluster, subject, requestedRelease),
     areCommandsSafeFromMixUp: areCommandsSafe,
     hasEmbeddedEtcd: usesEmbeddedEtcd(problem, input.values),
-    kubeContext: parsedOutput.findSection(problem.lineIndex).command?.kubeContext,
+    kubeContext: evidence.findSection(problem.lineIndex).command?.kubeContext,
     installer: identifyInstaller({
       statedInstaller: input.installer,
-      pastedObjects: parsedOutput.objects,
+      pastedObjects: evidence.objects,
       textAroundError: nearbyText,
       // The placeholders NAME and NAMESPACE stand in for what is unknown.
       release: {
@@ -89,8 +92,8 @@ export function usesVclusterConnectContext(diagnosedCluster: DiagnosedCluster): 
 }
 
 /**
- * Returns the cluster that the subject belongs to or is named after. Without such proof, and if exactly one
- * cluster is known, assumes that cluster.
+ * Returns the cluster that the subject belongs to or is named after. Failing that, it returns the only known
+ * cluster, where it is safe to assume that the subject belongs to that cluster.
  */
 function findClusterOfSubject(
   subject: SubjectOfLine,
@@ -98,8 +101,8 @@ function findClusterOfSubject(
 ): VirtualCluster | null {
   const provenCluster = subject.cluster ?? clustersNamedInText.get(subject.name ?? '')
   if (provenCluster) return provenCluster
-  // The assumption is too risky for a named object on the host cluster, which may belong to any other
-  // application there. Nodes are the exception, because all pods share them.
+  // A named object on the host cluster may belong to any other application there, so we assume nothing. Nodes
+  // are the exception, because all pods share them.
   const isNamedHostObject =
     subject.name !== undefined && !subject.isInsideVirtualCluster && subject.kind !== 'node'
   if (isNamedHostObject || knownClusters.size !== 1) return null
@@ -114,13 +117,12 @@ const rejectedObjectPattern = /(?:for|applying) object (?<namespace>[a-z\d-]+)\/
 function findNamespaceInOutput(
   { subject, lineIndex }: ObservedProblem,
   cluster: VirtualCluster | null,
-  parsedOutput: ParsedOutput,
+  evidence: ParsedOutput,
 ): string | undefined {
   // A message from inside a virtual cluster names a namespace of the virtual cluster, which the host cluster
   // does not have.
   if (subject.isInsideVirtualCluster) return cluster?.namespace
-  // The candidates for faults are indexed like the pasted lines, and the line with the error is one of them.
-  const errorLine = parsedOutput.messageLines[lineIndex] ?? ''
+  const errorLine = evidence.messageLines[lineIndex] ?? ''
   return (
     subject.namespace ?? rejectedObjectPattern.exec(errorLine)?.groups?.['namespace'] ?? cluster?.namespace
   )

@@ -17,12 +17,16 @@ import { applyValuesPseudoCommand, hasKnownChartVersion } from './template-words
 // 1. Each step is expanded to one or more instructions.
 // 2. If a command needs an unknown chart version, an instruction to look it up is inserted.
 // 3. If Flux or Argo CD would undo a command, instructions to pause and resume that installer are added.
+//
+// Two kinds of steps concern the values. An "edit step" tells the user to edit the values file. An "apply
+// step" has the installer apply that file to the cluster. A repair may have an edit step without an apply
+// step.
 
 /** An instruction as the user sees it. The field names are part of the JSON output. */
 export interface FormattedInstruction {
   readonly text: string
   readonly commands: readonly string[]
-  /** Whether one of the commands changes the cluster, so that the user should first confirm the cause. */
+  /** True if one of the commands changes the cluster, so that the user should first confirm the cause. */
   readonly changes: boolean
   /** The ID of the runbook section in which the user finds the commands, if they are not printed here. */
   readonly runbook?: RepairStep['runbook']
@@ -39,8 +43,8 @@ interface RepairContext extends CommandContext {
   readonly installerOperations: ReturnType<typeof getInstallerOperations>
   /** Whether Flux or Argo CD would undo a command of the repair steps. */
   readonly needsGitOpsPause: boolean
-  /** Whether the repair gets instructions that apply changed values with the installer. */
-  readonly hasApplyInstructions: boolean
+  /** Whether the user will be told to apply the values, with or without an apply step. */
+  readonly willApplyValues: boolean
 }
 
 /**
@@ -65,36 +69,28 @@ function buildRepairContext(steps: readonly RepairStep[], commandContext: Comman
   const needsGitOpsPause = templates.some((template) =>
     isUndoneByGitOps(buildCommandForInstallation(template, commandContext)),
   )
-  // Applying values changes the cluster. So a step that only edits the values file is followed by that change
-  // only if the cause is proven.
-  const hasEditToApply = commandContext.isCauseProven && steps.some(editsValues)
-  const hasApplyInstructions = hasEditToApply || steps.some(appliesValues)
-  return { ...commandContext, installerOperations, needsGitOpsPause, hasApplyInstructions }
+  // Applying an edit changes the cluster, so we add that only if the cause is proven.
+  const willApplyValues = steps.some(isApplyStep) || (commandContext.isCauseProven && steps.some(isEditStep))
+  return { ...commandContext, installerOperations, needsGitOpsPause, willApplyValues }
 }
 
-function editsValues(step: RepairStep): boolean {
+function isEditStep(step: RepairStep): boolean {
   return step.editsValuesFile === true
 }
 
-/**
- * Checks whether a step has the pseudo command `apply`, which means "apply the values with the installer".
- */
-function appliesValues({ commands = [] }: RepairStep): boolean {
+/** An apply step has the pseudo command `apply`, which stands for the commands of the user's installer. */
+function isApplyStep({ commands = [] }: RepairStep): boolean {
   return commands.includes(applyValuesPseudoCommand)
 }
 
-/**
- * Turns all steps into instructions. If the values must be applied and no step does that, this adds the
- * instructions that apply them.
- */
+/** Turns all steps into instructions. If an apply step is missing, this adds the instructions for it. */
 function expandSteps(steps: readonly RepairStep[], repairContext: RepairContext): readonly Instruction[] {
-  const applyInstructions = buildApplyInstructions(repairContext)
-  const expand = (step: RepairStep): readonly Instruction[] =>
-    expandStep(step, applyInstructions, repairContext)
-  const mustAddApplyInstructions = repairContext.hasApplyInstructions && !steps.some(appliesValues)
-  if (!mustAddApplyInstructions) return steps.flatMap(expand)
+  const expand = (step: RepairStep): readonly Instruction[] => expandStep(step, repairContext)
+  const isApplyStepMissing = repairContext.willApplyValues && !steps.some(isApplyStep)
+  if (!isApplyStepMissing) return steps.flatMap(expand)
 
-  const indexAfterLastEdit = steps.findLastIndex(editsValues) + 1
+  const applyInstructions = buildApplyInstructions(repairContext)
+  const indexAfterLastEdit = steps.findLastIndex(isEditStep) + 1
   const instructionsUpToEdit = steps.slice(0, indexAfterLastEdit).flatMap(expand)
   const laterInstructions = steps.slice(indexAfterLastEdit).flatMap(expand)
   // The values are normally applied right after the edit. But if later steps have commands, those commands
@@ -143,34 +139,40 @@ function shouldOnlyCommit(repairContext: RepairContext): boolean {
 
 /**
  * Turns one step into instructions. The commands come from the first of these that fits:
- * 1. `applyInstructions`, if the step applies the values.
+ * 1. The installer, for an apply step.
  * 2. A procedure of the runbook, if the step refers to one.
  * 3. The step's own templates.
  */
-function expandStep(
-  step: RepairStep,
-  applyInstructions: readonly Instruction[],
-  commandContext: CommandContext,
-): readonly Instruction[] {
-  const stepText = fillNamePlaceholders(translate(step.text), commandContext.names)
-  const [firstApplyInstruction, ...laterApplyInstructions] = applyInstructions
-  if (firstApplyInstruction && appliesValues(step)) {
-    // Flux and Argo CD need manual work, such as "Commit the changed values." That sentence is appended to
-    // `stepText`. For other installers, `stepText` and the command say enough.
-    const needsManualWork = isGitOps(commandContext.installer)
-    const text = needsManualWork ? `${stepText} ${firstApplyInstruction.text}` : stepText
-    return [{ text, commands: firstApplyInstruction.commands }, ...laterApplyInstructions]
-  }
+function expandStep(step: RepairStep, repairContext: RepairContext): readonly Instruction[] {
+  const stepText = fillNamePlaceholders(translate(step.text), repairContext.names)
+  const applyInstructions = isApplyStep(step) ? buildApplyInstructions(repairContext) : []
+  if (applyInstructions.length > 0) return introduceWithStepText(applyInstructions, stepText, repairContext)
+
   // A procedure of the runbook may change the cluster, so it is printed only for a proven cause.
-  const procedureBlocks = commandContext.isCauseProven ? buildProcedureOfStep(step, commandContext) : []
+  const procedureBlocks = repairContext.isCauseProven ? buildProcedureOfStep(step, repairContext) : []
   if (procedureBlocks.length > 0) return convertRunbookBlocks(stepText, procedureBlocks)
 
-  const templates = (step.commands ?? []).flatMap((template) =>
-    repeatPerVolumeClaim(template, commandContext),
-  )
-  const commands = templates.map((template) => buildCommandForInstallation(template, commandContext))
+  const templates = (step.commands ?? []).flatMap((template) => repeatPerVolumeClaim(template, repairContext))
+  const commands = templates.map((template) => buildCommandForInstallation(template, repairContext))
   if (step.runbook === undefined) return [{ text: stepText, commands }]
   return [{ text: stepText, commands, runbook: step.runbook }]
+}
+
+/**
+ * Makes the instructions of an apply step begin with the text of that step. The text goes into the first
+ * instruction, so that it stands right above the first command.
+ */
+function introduceWithStepText(
+  applyInstructions: readonly Instruction[],
+  stepText: string,
+  { installer }: CommandContext,
+): readonly Instruction[] {
+  const [firstInstruction, ...laterInstructions] = applyInstructions
+  if (!firstInstruction) return []
+  // For Flux and Argo CD, the instruction's own text asks for manual work, such as "Commit the changed
+  // values.", so that text is kept. For other installers, the command says enough.
+  const text = isGitOps(installer) ? `${stepText} ${firstInstruction.text}` : stepText
+  return [{ text, commands: firstInstruction.commands }, ...laterInstructions]
 }
 
 /**
@@ -236,13 +238,13 @@ function installsChart({ programCalls }: PrintedCommand): boolean {
 /** Adds instructions that pause and later resume Flux or Argo CD, if that installer would undo the repair. */
 function wrapInGitOpsPause(
   instructions: readonly Instruction[],
-  { needsGitOpsPause, hasApplyInstructions, installerOperations, installer }: RepairContext,
+  { needsGitOpsPause, willApplyValues, installerOperations, installer }: RepairContext,
 ): readonly Instruction[] {
   const { pauseAndResume } = installerOperations
   if (!needsGitOpsPause || !pauseAndResume) return instructions
   const pause = appendNoteToText(pauseAndResume.pause(installer))
   // The instructions that apply the values also resume a paused installer.
-  if (hasApplyInstructions) return [pause, ...instructions]
+  if (willApplyValues) return [pause, ...instructions]
   const resume = appendNoteToText(pauseAndResume.resume(installer))
   return [pause, ...instructions, resume]
 }

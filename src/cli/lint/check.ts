@@ -25,21 +25,32 @@ import type { CheckedConfiguration } from './report-findings.ts'
 // Loads one release for `lint`, and checks its values. Either the user has named the file of the release, or
 // a scan of the files and folders on the command line has found the release. The scan describes each release
 // as a `LintTarget`.
+//
+// The result of the check is a "verdict". It has the findings and, if the values are readable, the config on
+// which the rules ran.
 
 /**
- * The options of `lint` for one release, plus what the scan has found out about the release. Three fields are
- * named after their options:
+ * The options of `lint` for one release. Three fields are named after their options:
  * - `file` (`--file`): the list of values files.
  * - `release` (`--release`): selects one release, if a file installs several.
  * - `cluster` (`--cluster`): the list of files with host facts.
  */
-export interface LintRequest
-  extends
-    LintInput,
-    Pick<
-      ReleaseInput,
-      'release' | 'valuesSources' | 'finishedImport' | 'identityFromFolder' | 'alreadyReadFile'
-    > {
+type LintOptions = LintInput & Pick<ReleaseInput, 'release'>
+
+/**
+ * The work of the scan that the loader can reuse:
+ * - `alreadyReadFile`: the text of the file that defines the release.
+ * - `valuesSources`: ConfigMaps and Secrets in other files, from which the release may take values.
+ * - `finishedImport`: the whole release, if the scan has merged its values from several files.
+ * - `identityFromFolder`: only the name, namespace, chart version and installer, if all values are in one
+ *   file.
+ */
+type ScanResults = Pick<
+  ReleaseInput,
+  'alreadyReadFile' | 'valuesSources' | 'finishedImport' | 'identityFromFolder'
+>
+
+export interface LintRequest extends LintOptions, ScanResults {
   /** The files of a repository that contain the values of the release. */
   readonly repositoryValuesFiles?: readonly NamedFile[] | undefined
   /** All files of the folder in which the release was found. */
@@ -50,9 +61,7 @@ export interface LintRequest
   readonly loadHostFacts: HostFactsLoader
 }
 
-/**
- * The result for one release. It extends the input of the report, such as the verdict, by what `--fix` needs.
- */
+/** The result for one release: all that the report prints, plus what `--fix` needs. */
 export interface LintedRelease extends CheckedConfiguration {
   readonly loadedRelease: LoadedRelease
   /** Null if the values cannot be read. */
@@ -69,8 +78,6 @@ export async function checkTarget(
     ...request,
     file: [target.filePath],
     release: target.releaseIdInFile,
-    // The scan has already imported the release, from several files of a repository or from a single file. It
-    // may also have kept the text of the file. The next three fields pass that work on.
     finishedImport: target.finishedImport,
     identityFromFolder: target.identityFromFolder,
     alreadyReadFile: target.alreadyReadFile,
@@ -79,7 +86,7 @@ export async function checkTarget(
     mayHaveUnreadValues: mayBeMergedWithOtherFiles(target),
   }
   const lintedRelease = await checkRelease(targetRequest, io)
-  // The report shows the label that the scan has given to the virtual cluster.
+  // Here, `cluster` is the virtual cluster as the scan describes it. The report shows its label.
   return { ...lintedRelease, cluster: target.cluster }
 }
 
@@ -88,11 +95,11 @@ export async function checkTarget(
  * pass further values files to Helm.
  */
 function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
-  // A plain values file has no installer of its own, unlike a HelmRelease.
-  const isPlainValuesFile = target.identityFromFolder?.installer === null
-  // `isInstallerFound` is neither true nor false if the scan had to skip a part of the repository.
-  const isInstallerUnknown = target.cluster?.isInstallerFound === null
-  return isPlainValuesFile && isInstallerUnknown
+  // A HelmRelease, for example, is its own installer. For a plain values file, the scan looks for one.
+  const hasNoInstaller = target.identityFromFolder?.installer === null
+  // `isInstallerFound` is null for "cannot tell": the scan had to skip a part of the repository.
+  const mayInstallerBeInSkippedPart = target.cluster?.isInstallerFound === null
+  return hasNoInstaller && mayInstallerBeInSkippedPart
 }
 
 /** Reads one release, and finds its problems with the rules and defaults of its team. */
@@ -112,14 +119,13 @@ export async function checkRelease(givenRequest: LintRequest, io: ReadingIo): Pr
   )
   const checkInputs = {
     ...collectTeamAndFiles(request, loadedRelease, teamFile),
-    // Says whether the findings must hide the namespace, or also the name, because we have only assumed it.
-    assumedNames: chooseAssumedPartsToHide(loadedRelease, { hasHostFacts: Boolean(hostFacts) }),
+    // The findings show a placeholder for each name that we have only assumed, such as the namespace.
+    assumedNames: chooseAssumedNames(loadedRelease, { hasHostFacts: Boolean(hostFacts) }),
   }
   const { importResult, chart } = loadedRelease
   const verdict = checkValues(importResult, configWithoutValues, chart, checkInputs)
 
-  // 3. Keep what `--fix` needs to run the rules again. The verdict has the findings, and the complete config
-  //    unless the values are unreadable.
+  // 3. Keep what `--fix` needs to run the rules again.
   const canFix = importResult.ok && hasConfig(verdict)
   const fixInputs = canFix ? { ...checkInputs, importResult, chart, failOn, verdict } : null
   return {
@@ -204,11 +210,11 @@ function confirmNameIfGiven(
 }
 
 /**
- * Chooses which parts of the release to hide in findings, or null for none. If the user gives no namespace,
- * we assume the default one. A printed command with that namespace could reach another virtual cluster, so it
- * shows a placeholder instead.
+ * Says which names count as merely assumed: the namespace, both name and namespace, or none (null). If the
+ * user gives no namespace, we assume the default one. A printed command with that namespace could reach
+ * another virtual cluster, so it shows a placeholder instead.
  */
-function chooseAssumedPartsToHide(
+function chooseAssumedNames(
   { defaultedFields }: LoadedRelease,
   { hasHostFacts }: { readonly hasHostFacts: boolean },
 ): AssumedReleaseParts {

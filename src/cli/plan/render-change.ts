@@ -21,6 +21,7 @@ export interface RenderedChange {
 
 /**
  * Renders the old and the new values, each with its chart. Returns null if a chart version is not available.
+ * @param fallbackChartVersion the version to use if neither release states one
  */
 export async function renderChange(
   oldRelease: ImportedRelease,
@@ -30,8 +31,8 @@ export async function renderChange(
   if (hasOnlyWrapperVersion(oldRelease) || hasOnlyWrapperVersion(newRelease)) return null
   const oldVersion = getChartVersion(oldRelease)
   const newVersion = getChartVersion(newRelease)
-  // A release without a version takes the version of the other release. If neither release has a version, one
-  // is assumed. `targetMinor` is then a version that fits the values.
+  // A release without a version takes the version of the other release. The last resort is `targetMinor`: for
+  // a release without a version, the import has chosen that minor because it fits the values.
   const assumedVersion = fallbackChartVersion ?? oldRelease.targetMinor
   const oldChart = await loadBuiltInChart(oldVersion ?? newVersion ?? assumedVersion)
   const newChart = await loadBuiltInChart(newVersion ?? oldVersion ?? assumedVersion)
@@ -50,17 +51,26 @@ export async function renderChange(
   return { oldRendering, newRendering, warnings, invalidPaths }
 }
 
-/** Checks whether the stated version is that of a wrapper chart, which does not tell that of vCluster. */
+/**
+ * Checks whether a release states only the version of its wrapper chart, which is the user's own chart with
+ * vCluster as a dependency. The version of vCluster is then unknown.
+ */
 function hasOnlyWrapperVersion({ wrapperKey, exactChartVersion, declaredChart }: ImportedRelease): boolean {
-  return wrapperKey !== undefined && exactChartVersion !== null && declaredChart === null
+  const isWrapperChart = wrapperKey !== undefined
+  const statesVersion = exactChartVersion !== null
+  // The import sets `declaredChart` only if it recognises the stated version as one of vCluster. It does so
+  // for 0.36.1, for example, but not for 1.0.0.
+  const isVersionOfVcluster = declaredChart !== null
+  return isWrapperChart && statesVersion && !isVersionOfVcluster
 }
 
+/** Returns the exact version that a release states. For a range such as `0.36.*`, it returns the minor. */
 function getChartVersion({ exactChartVersion, declaredChart }: ImportedRelease): string | undefined {
   return exactChartVersion ?? declaredChart?.minor
 }
 
 /**
- * Lints the values of both renderings, and keeps the findings that only the new rendering has.
+ * Returns the errors and warnings that the change adds: the new rendering has them, but the old one does not.
  * @param config provides the name and namespace of the release
  * @param chart the new chart, with the old one as its `runningChart`
  */

@@ -76,8 +76,8 @@ export async function importRemainingReleases(
     const releaseIds = result.options
     return importSeveralReleases(file, releaseIds, context)
   }
-  // Only a part of the file was imported, so the failure does not prove that the file is broken.
-  // `isGap` turns the failure into a gap.
+  // Only a part of the file was imported, so the failure does not prove that the file is broken. We keep the
+  // message and position of the failure, but report it as a gap.
   const gap: ImportProblem = { ...createFailureProblem(file, result), isGap: true }
   return toProblemResult(gap)
 }
@@ -167,11 +167,12 @@ function importReleaseById(
   return importFileText(file.text, { release: releaseId, objectsFromOtherFiles, path: file.name })
 }
 
-function findNeighbouringChartYaml(
-  file: NamedFile,
-  { getFile, getPath }: RepositoryWithFiles,
-): NamedFile | null {
-  const chartYaml = getFile(toNormalizedPath(getPath(file), '../Chart.yaml'))
+function getFolderPath(file: NamedFile, repository: RepositoryWithFiles): string {
+  return toNormalizedPath(repository.getPath(file), '..')
+}
+
+function findNeighbouringChartYaml(file: NamedFile, repository: RepositoryWithFiles): NamedFile | null {
+  const chartYaml = repository.getFile(toNormalizedPath(getFolderPath(file, repository), 'Chart.yaml'))
   // A file that is missing or unreadable is returned without an encoding.
   return chartYaml.encoding === null ? null : chartYaml
 }
@@ -179,8 +180,16 @@ function findNeighbouringChartYaml(
 /** Checks whether a file is at the top of any chart, or in a subfolder of a copy of the vCluster chart. */
 function belongsToChart(file: NamedFile, repository: RepositoryWithFiles): boolean {
   if (findNeighbouringChartYaml(file, repository)) return true
-  const parentChartYamlPath = toNormalizedPath(repository.getPath(file), '../../Chart.yaml')
-  return repository.isChartYamlOfVcluster(parentChartYamlPath)
+  const parentFolderPath = toNormalizedPath(getFolderPath(file, repository), '..')
+  return repository.isChartYamlOfVcluster(toNormalizedPath(parentFolderPath, 'Chart.yaml'))
+}
+
+/**
+ * Checks whether the evaluation has failed on a file, or on something that refers to the file. Only
+ * "relevant" gaps count: those that can hide or change a virtual cluster.
+ */
+function hasEvaluationFailedAtFile(filePath: string, repository: RepositoryWithFiles): boolean {
+  return repository.isFileUsedByRelevantGap(filePath)
 }
 
 function createCluster(
@@ -211,9 +220,8 @@ function guessHasInstaller(
   // every release counts as installed.
   const isLooseCollectionOfFiles = !repository.definesWhatIsInstalled
   if (isLooseCollectionOfFiles) return true
-  // A part of the repository that we could not evaluate refers to this file, and may install it.
-  const isUsedByGap = repository.isFileUsedByRelevantGap(filePath)
-  if (isUsedByGap) return null
+  // The part on which the evaluation has failed may install this release.
+  if (hasEvaluationFailedAtFile(filePath, repository)) return null
   // A file that is not YAML, such as a script or Terraform, is taken to be an installer itself.
   if (!yamlFilePattern.test(filePath)) return true
   // The evaluation reaches every HelmRelease and Application that is installed. It has not reached this one.
@@ -223,10 +231,11 @@ function guessHasInstaller(
   if (kind === 'config-text') return false
   // The file is an installer of another kind, such as a Helmfile.
   if (installer !== null) return true
-  // This is a plain values file. It is unused if the evaluation has reached similar files. For example, the
-  // evaluation has reached `teams/a/values.yaml`, but not this file, `teams/b/values.yaml`.
-  const wereSimilarFilesReached = repository.isLocatedLikeContributingFile(filePath)
-  return !wereSimilarFilesReached
+  // This is a plain values file. Suppose that it is `teams/b/values.yaml`, and an installer uses
+  // `teams/a/values.yaml`. Installers then evidently name the files in such places, and none names this file.
+  // Without such a sibling, we assume that someone passes the file to Helm by hand.
+  const isLeftOverAmongUsedFiles = repository.isLocatedLikeContributingFile(filePath)
+  return !isLeftOverAmongUsedFiles
 }
 
 /**
@@ -252,10 +261,10 @@ function isApplicationOfOtherChart(
   file: NamedFile,
   repository: RepositoryWithFiles,
 ): boolean {
-  // Only an Application that we could not evaluate leaves this question open.
-  const isUnevaluatedApplication =
-    result.ok && result.kind === 'argo-cd' && repository.isFileUsedByRelevantGap(repository.getPath(file))
-  if (!isUnevaluatedApplication) return false
+  const isApplication = result.ok && result.kind === 'argo-cd'
+  if (!isApplication) return false
+  // The question is open only if the evaluation could not follow the Application to its chart.
+  if (!hasEvaluationFailedAtFile(repository.getPath(file), repository)) return false
   const hasValuesBelowVclusterKey = vclusterValuesPattern.test(file.text)
   return !hasValuesBelowVclusterKey && installsOwnChartWithDependencies(file, repository)
 }
