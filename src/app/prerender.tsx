@@ -22,8 +22,13 @@ import { computeStepStatuses } from './shell/step-status.ts'
 import { initialConfig } from './base/state/initial-config.ts'
 import { getTodayIsoDate } from './base/text/dates.ts'
 
-// Runs at build time. It renders the first step of the wizard to HTML, with the configuration that a new
-// visitor starts with and the results of checking it.
+// Runs at build time. It renders the first step of the wizard to HTML, with the config that a new visitor
+// starts with and the results of checking that config.
+//
+// The page gets the same data as embedded JSON, with these keys:
+// - `values`: the fields of the config that the default starting point sets
+// - `file`: the text of the values file
+// - `verdict`: the results of the checks
 
 /** The content that the build adds to `index.html`. */
 export interface PrerenderedPage {
@@ -32,7 +37,7 @@ export interface PrerenderedPage {
    * their own theme or language.
    */
   readonly html: string
-  /** The ID and the content of a script element that passes the configuration and the results to the page. */
+  /** The ID and the content of the script element with the embedded JSON. */
   readonly embeddedData: { readonly id: string; readonly json: string }
   /** The first day on which the check results are no longer shown, such as `2027-01-01`. */
   readonly resultsExpiryDate: string
@@ -40,29 +45,27 @@ export interface PrerenderedPage {
 
 /** Puts the global store into the state that a new visitor gets, and renders the page from that store. */
 export async function prerender(): Promise<PrerenderedPage> {
-  const visitorDefaults = await computeVisitorDefaults()
-  await fillStore(visitorDefaults)
-  const precomputedResults = await runChecks()
-  setPrecomputedResults(precomputedResults)
-  // In the embedded JSON and in HTML attributes, the precomputed results are called the "verdict".
-  const json = toScriptSafeJson({ ...visitorDefaults, verdict: precomputedResults })
+  // 1. Compute what a new visitor starts with. So far, `initialConfig` has little more than the recommended
+  //    chart version.
+  const configFields = await computeDefaultConfigFields(initialConfig)
+  const valuesFileText = await buildDefaultValuesFile({ ...initialConfig, ...configFields })
+  const visitorDefaults: VisitorDefaults = { values: configFields, file: valuesFileText }
+
+  // 2. Add those fields to `initialConfig`, which is a global variable that this call updates.
+  await initialiseVisitorDefaults(visitorDefaults)
+
+  // 3. Fill the store with that config, and check the config.
+  await initialiseState(initialConfig)
+  const checkResults = await runChecks()
+  setPrecomputedResults(checkResults)
+
+  // 4. Render the page.
+  const json = toScriptSafeJson({ ...visitorDefaults, verdict: checkResults })
   return {
     html: renderPageWithDiagram(),
     embeddedData: { id: visitorDefaultsElementId, json },
-    resultsExpiryDate: computeResultsExpiryDate(visitorDefaults.values.chart),
+    resultsExpiryDate: computeResultsExpiryDate(configFields.chart),
   }
-}
-
-/**
- * Computes what a new visitor starts with. At first, `initialConfig` has little more than the recommended
- * chart version. It lacks other fields, such as the overrides of the default starting point.
- */
-async function computeVisitorDefaults(): Promise<VisitorDefaults> {
-  const configFields = await computeDefaultConfigFields(initialConfig)
-  const valuesFileText = await buildDefaultValuesFile({ ...initialConfig, ...configFields })
-  // These are keys of the embedded JSON. Despite its name, `values` has fields of the config, not Helm
-  // values.
-  return { values: configFields, file: valuesFileText }
 }
 
 async function buildDefaultValuesFile(config: Config): Promise<string> {
@@ -71,20 +74,15 @@ async function buildDefaultValuesFile(config: Config): Promise<string> {
   return buildValuesFileText(config, catalog, config.overrides)
 }
 
-async function fillStore(visitorDefaults: VisitorDefaults): Promise<void> {
-  // `initialConfig` is a variable of another module. This call reassigns it to a config with the visitor's
-  // defaults.
-  await initialiseVisitorDefaults(visitorDefaults)
-  const completedConfig = initialConfig
-  await initialiseState(completedConfig)
-}
-
+/**
+ * Checks the config in the store. Returns whether the config is ready to install, a summary of each step, and
+ * the number of manifests.
+ */
 async function runChecks(): Promise<PrecomputedResults> {
   await loadRulesAndTemplates()
   const { view, config } = getWizardState()
   const { summaries } = computeStepStatuses(getWizardState())
-  const manifestCount = view.manifests.length
-  return { status: assessReadiness(view, config), summaries, manifests: manifestCount }
+  return { status: assessReadiness(view, config), summaries, manifests: view.manifests.length }
 }
 
 /** Escapes `<`, so that the JSON cannot close the script element that contains it. */
@@ -105,16 +103,16 @@ function renderPageWithDiagram(): string {
   return pageHtml.replace(endOfOpeningTag, () => endOfOpeningTag + renderToString(<Diagram />))
 }
 
-/** How far ahead the expiry date is set if nothing is known that would outdate the results. */
 const distantExpiryYears = 2
 
 /**
- * Returns the day on which the check results become outdated. Rules use the date only to check whether the
- * chart is still supported. Once support has ended, any later day will do.
+ * Returns the day on which the check results become outdated. Only one check depends on the date: whether the
+ * chart is still supported. So the results expire when that support ends.
  */
 function computeResultsExpiryDate(chartMinor: string): string {
   const today = getTodayIsoDate()
   const supportEndDate = getSupportStatus(chartMinor, { today })?.until
   if (supportEndDate && supportEndDate > today) return supportEndDate
+  // The support has already ended, or its end is unknown. We expect no change then, and choose a distant day.
   return `${new Date().getUTCFullYear() + distantExpiryYears}-01-01`
 }

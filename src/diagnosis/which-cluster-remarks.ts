@@ -9,27 +9,39 @@ import { hasKnownPodName } from './template-words.ts'
 // An error in pasted text can come from the host cluster or from a virtual cluster. This file writes the
 // remarks that say which it is, or that ask for the output that would tell.
 //
-// The "subject" is the object that the error is about. `diagnosedCluster` puts it into one of three cases:
-// - It belongs to a known virtual cluster: `cluster` is set.
-// - It is proven to belong to none: `isObjectOutsideVcluster` is true.
-// - Otherwise, its "membership" is unclear.
+// A `ProblemInvestigation` has what we know about one error:
+// - `problemDetails.problem` is the error. Its `subject` is the object that the error is about. Its
+//   `logSources` are the programs that may have printed the error.
+// - `diagnosedCluster` says to which virtual cluster the subject belongs. We call that its "membership".
+// - `outputWithClusters.evidence` has the lines and objects of the pasted text.
 
-/**
- * One possible cause of an error. The inherited fields have the error (`problemDetails`), its virtual cluster
- * (`diagnosedCluster`) and the parsed text (`outputWithClusters`).
- */
+/** An investigation, together with one possible cause of its error. */
 export interface CauseReport extends ProblemInvestigation {
   readonly cause: Cause
-  /**
-   * How the pasted text falls short of proving the cause:
-   * - `isVirtualClusterAssumed`: the cause speaks of a virtual cluster, but nothing in the text belongs to
-   *   one.
-   * - `hasWithheldRepairSteps`: the diagnosis hides the repair steps that change something, until the cause
-   *   is proven.
-   */
+  /** The ways in which the pasted text falls short of proving the cause. */
   readonly proofGaps: ProofGaps
   /** The values of placeholders: `VC` is the release name, `NS` its namespace, and `POD` the faulty pod. */
   readonly names: PlaceholderValues
+}
+
+function isHostless({ outputWithClusters }: ProblemInvestigation): boolean {
+  return Boolean(outputWithClusters.deploymentMode)
+}
+
+/** Checks whether the subject is known to belong to a certain virtual cluster, or to none. */
+function isMembershipKnown({ diagnosedCluster }: ProblemInvestigation): boolean {
+  return diagnosedCluster.cluster !== null || diagnosedCluster.isObjectOutsideVcluster
+}
+
+/** Checks whether the subject has a name, but nothing shows whether it belongs to a virtual cluster. */
+export function isMembershipUnclear(investigation: ProblemInvestigation): boolean {
+  const { name, kind } = investigation.problemDetails.problem.subject
+  if (isHostless(investigation) || name === undefined || kind === 'node') return false
+  return !isMembershipKnown(investigation)
+}
+
+function isOutputAlreadyPasted(command: string, { outputWithClusters }: ProblemInvestigation): boolean {
+  return containsCommandOutput(command, outputWithClusters.evidence)
 }
 
 /** Lists the remarks about the cluster that an error comes from. Each is null if it does not apply. */
@@ -49,15 +61,14 @@ const patchedObjectPattern = /patch (?<clusterKind>virtual|host) object/
  * For an error that either API server can send, says whether the host cluster or the virtual cluster sent it.
  */
 function describeRespondingCluster(investigation: ProblemInvestigation): string | null {
-  const { outputWithClusters, problemDetails } = investigation
-  const { symptom, logSources, lineIndex } = problemDetails.problem
-  if (outputWithClusters.deploymentMode || !symptom.mayComeFromEitherApiServer) return null
-  const line = outputWithClusters.evidence.messageLines[lineIndex] ?? ''
+  const { symptom, logSources, lineIndex } = investigation.problemDetails.problem
+  if (isHostless(investigation) || !symptom.mayComeFromEitherApiServer) return null
+  const errorLine = investigation.outputWithClusters.evidence.messageLines[lineIndex] ?? ''
   const isFromSyncer = logSources.has('syncer')
   // The syncer renames Services on the host cluster, so for the syncer, the Service "kubernetes" is in the
   // virtual cluster.
-  if (isFromSyncer && kubernetesServicePattern.test(line)) return t`The virtual cluster answered.`
-  const { clusterKind } = patchedObjectPattern.exec(line)?.groups ?? {}
+  if (isFromSyncer && kubernetesServicePattern.test(errorLine)) return t`The virtual cluster answered.`
+  const { clusterKind } = patchedObjectPattern.exec(errorLine)?.groups ?? {}
   if (clusterKind === 'host') return t`The host cluster answered.`
   if (clusterKind === 'virtual') return t`The virtual cluster answered.`
   if (isFromSyncer) return t`vCluster usually writes to the host cluster here, so look there first.`
@@ -69,73 +80,67 @@ function describeRespondingCluster(investigation: ProblemInvestigation): string 
 }
 
 /** Checks whether anything in the pasted text tells which cluster the error is from. */
-function doesTextIdentifyCluster({ problemDetails, diagnosedCluster }: ProblemInvestigation): boolean {
-  const { subject } = problemDetails.problem
+function doesTextIdentifyCluster(investigation: ProblemInvestigation): boolean {
+  const { problemDetails, diagnosedCluster } = investigation
+  const { role } = problemDetails.problem.subject
   // The text can show signs of a virtual cluster without telling which one it is.
   const hasSignOfVirtualCluster = problemDetails.involvesVirtualCluster
-  const isMembershipKnown = diagnosedCluster.cluster !== null || diagnosedCluster.isObjectOutsideVcluster
   // A known role, such as `control-plane`, tells which cluster the subject is in. CoreDNS does not, because
   // both clusters have one.
-  const doesRoleIdentifyCluster = subject.role !== 'unknown' && subject.role !== 'coredns'
+  const doesRoleIdentifyCluster = role !== 'unknown' && role !== 'coredns'
   const hasKubeContext = diagnosedCluster.kubeContext !== undefined
-  return hasSignOfVirtualCluster || isMembershipKnown || doesRoleIdentifyCluster || hasKubeContext
-}
-
-/** Checks whether the subject has a name, but nothing shows whether it belongs to a virtual cluster. */
-export function isMembershipUnclear({
-  outputWithClusters,
-  problemDetails,
-  diagnosedCluster,
-}: ProblemInvestigation): boolean {
-  const { name, kind } = problemDetails.problem.subject
-  const hasHostCluster = !outputWithClusters.deploymentMode
-  if (!hasHostCluster || name === undefined || kind === 'node') return false
-  return diagnosedCluster.cluster === null && !diagnosedCluster.isObjectOutsideVcluster
+  return (
+    hasSignOfVirtualCluster || isMembershipKnown(investigation) || doesRoleIdentifyCluster || hasKubeContext
+  )
 }
 
 /** Asks for the labels of the subject, which show whether it belongs to a virtual cluster. */
 function askForLabelsOfSubject(report: CauseReport): string | null {
-  const { cause, proofGaps, problemDetails, outputWithClusters } = report
-  const { subject } = problemDetails.problem
+  const { subject } = report.problemDetails.problem
   // A Helm release is not an object whose labels kubectl could show.
   if (!isMembershipUnclear(report) || subject.kind === 'release') return null
-  const hasProofGap = proofGaps.hasWithheldRepairSteps || proofGaps.isVirtualClusterAssumed
-  const isCauseLimitedToComponents = cause.appliesToComponents !== undefined
-  const doesMembershipMatter = hasProofGap || isCauseLimitedToComponents
-  if (!doesMembershipMatter) return null
+  if (!couldMembershipChangeDiagnosis(report)) return null
   const command = formatShowLabelsCommand(report)
-  if (containsCommandOutput(command, outputWithClusters.evidence)) return null
+  if (isOutputAlreadyPasted(command, report)) return null
   return t`The text does not say whether ${subject.name ?? ''} belongs to a virtual cluster. Add the output of: ${command}`
+}
+
+function couldMembershipChangeDiagnosis({ cause, proofGaps }: CauseReport): boolean {
+  // The diagnosis hides risky repair steps until the cause is proven. The membership may help to prove it.
+  if (proofGaps.hasWithheldRepairSteps) return true
+  // The cause speaks of a virtual cluster, but so far nothing in the text belongs to one.
+  if (proofGaps.isVirtualClusterAssumed) return true
+  // A cause may apply only to some components of vCluster, such as etcd. That cause is ruled out if the
+  // subject turns out to be something else.
+  return cause.appliesToComponents !== undefined
 }
 
 /** Returns the command that shows the labels of the faulty pod, or else of all workloads in its namespace. */
 function formatShowLabelsCommand({ names, outputWithClusters, problemDetails }: CauseReport): string {
-  const isPodInOutput = outputWithClusters.evidence
+  const isPodInPastedText = outputWithClusters.evidence
     .findObjectsByName(names.POD)
     .some(({ kind }) => kind === 'pod')
   // An event can name a pod that is gone, or that was never created.
-  const mayPodBeGone = problemDetails.problem.subject.kind === 'event' && !isPodInOutput
+  const mayPodBeGone = problemDetails.problem.subject.kind === 'event' && !isPodInPastedText
   const objects =
     hasKnownPodName(names) && !mayPodBeGone ? `pod/${names.POD}` : 'pods,statefulsets,deployments'
   return formatInlineCommand('kubectl get', objects, ['--show-labels'], ['--namespace', names.NS])
 }
 
-/** Users run these tools themselves, so they know which cluster a message is about. */
+/** The tools that users run on their own computer. `cli` is the vCluster CLI. */
 const clientTools: readonly LogSource[] = ['kubectl', 'cli', 'helm']
 
 /**
- * Asks for the labels of all pods if the error names no object. They show whether a virtual cluster is
- * involved.
+ * Asks for the labels of all pods if the error names no object, and we only assume that a virtual cluster is
+ * involved. The labels show whether the assumption is right.
  */
-function askForLabelsOfAllPods({
-  proofGaps,
-  problemDetails,
-  outputWithClusters,
-}: CauseReport): string | null {
-  const { subject, logSources } = problemDetails.problem
-  if (!proofGaps.isVirtualClusterAssumed || subject.name !== undefined) return null
+function askForLabelsOfAllPods(report: CauseReport): string | null {
+  const { subject, logSources } = report.problemDetails.problem
+  if (!report.proofGaps.isVirtualClusterAssumed || subject.name !== undefined) return null
+  // A client tool talks to the cluster that the user has selected. The labels of pods do not show which
+  // cluster that is.
   if (clientTools.some((tool) => logSources.has(tool))) return null
   const command = formatInlineCommand('kubectl get', 'pods', ['--show-labels'], ['--all-namespaces'])
-  if (containsCommandOutput(command, outputWithClusters.evidence)) return null
+  if (isOutputAlreadyPasted(command, report)) return null
   return t`It is not clear which cluster this message is about. Add the output of: ${command}`
 }

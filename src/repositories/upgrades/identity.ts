@@ -34,9 +34,11 @@ type IdentityField = Exclude<keyof ReleaseIdentity, 'tool'>
 export interface IdentityChange {
   readonly field: IdentityField
   /**
-   * For null, see `compareFluxIdentities`. It means "the namespace of the HelmRelease, whichever that is".
+   * The old value. A namespace is null if it defaults to that of a HelmRelease whose file states no
+   * namespace.
    */
   readonly before: string | null
+  /** The new value. Null means the same as in `before`. */
   readonly after: string | null
 }
 
@@ -89,17 +91,8 @@ function findArgoDestination(
   return clusterName === '' ? undefined : clusterName
 }
 
-/** Lists the differences that make an installer install another release. */
-export function compareIdentities(from: ReleaseIdentity, to: ReleaseIdentity): readonly IdentityChange[] {
-  // Two different installers have only the name and namespace in common.
-  if (from.tool !== to.tool) return listChangedFields(from, to, ['name', 'namespace'])
-  // Only Flux has this trait.
-  if (from.tool && installerTraitsById[from.tool].defaultsToObjectNamespace)
-    return compareFluxIdentities(from, to)
-  return listChangedFields(normaliseDestination(from), normaliseDestination(to))
-}
-
-type FieldValues = { readonly [F in IdentityField]?: string | null | undefined }
+/** The fields of an identity, as they are compared. */
+type FieldValues = { readonly [F in IdentityField]?: IdentityChange['before'] | undefined }
 
 /** The fields in the order in which their changes are listed. */
 const allFields: readonly IdentityField[] = [
@@ -111,7 +104,7 @@ const allFields: readonly IdentityField[] = [
   'destination',
 ]
 
-/** A field that is undefined on either side is unknown, so it does not count as changed. */
+/** Lists the fields that differ. A field that is undefined on either side is unknown, and is skipped. */
 function listChangedFields(
   from: FieldValues,
   to: FieldValues,
@@ -137,24 +130,35 @@ function normaliseDestination(identity: ReleaseIdentity): ReleaseIdentity {
 }
 
 /**
- * Compares two releases of Flux. With Flux, a missing `namespace` or `storageNamespace` is not unknown: it
- * defaults to the namespace of the HelmRelease. Source: docs/spec/v2/helmreleases.md of
- * fluxcd/helm-controller.
+ * Fills in a missing `namespace` or `storageNamespace` as Flux does: with the namespace of the HelmRelease.
+ * Source: docs/spec/v2/helmreleases.md of fluxcd/helm-controller.
+ * @param assumedObjectNamespace used if the file does not state the namespace of the HelmRelease
  */
-function compareFluxIdentities(from: ReleaseIdentity, to: ReleaseIdentity): readonly IdentityChange[] {
-  // If only one side states the namespace of the HelmRelease, we assume it for both sides. If neither side
-  // does, we use null for that namespace. Unlike undefined, null takes part in the comparison. So adding
-  // `targetNamespace: shop` counts as a change from null to `shop`.
-  const assumedObjectNamespace = from.objectNamespace ?? to.objectNamespace ?? null
-  const fillInDefaults = (identity: ReleaseIdentity): FieldValues => {
-    const objectNamespace = identity.objectNamespace ?? assumedObjectNamespace
-    return {
-      ...identity,
-      namespace: identity.namespace ?? objectNamespace,
-      storageNamespace: identity.storageNamespace ?? objectNamespace,
-    }
+function fillInNamespaces(identity: ReleaseIdentity, assumedObjectNamespace: string | null): FieldValues {
+  const objectNamespace = identity.objectNamespace ?? assumedObjectNamespace
+  return {
+    ...identity,
+    namespace: identity.namespace ?? objectNamespace,
+    storageNamespace: identity.storageNamespace ?? objectNamespace,
   }
-  return listChangedFields(fillInDefaults(from), fillInDefaults(to))
+}
+
+/** Lists the differences that make an installer install another release. */
+export function compareIdentities(from: ReleaseIdentity, to: ReleaseIdentity): readonly IdentityChange[] {
+  // Two different installers have only the name and namespace in common.
+  if (from.tool !== to.tool) return listChangedFields(from, to, ['name', 'namespace'])
+
+  const hasDefaultNamespaces = from.tool && installerTraitsById[from.tool].defaultsToObjectNamespace
+  if (!hasDefaultNamespaces) return listChangedFields(normaliseDestination(from), normaliseDestination(to))
+
+  // If only one side states the namespace of the HelmRelease, we assume that namespace for both sides. If
+  // neither side does, null stands for it. For example, a release that newly gets the namespace `shop` then
+  // changes from null to `shop`.
+  const assumedObjectNamespace = from.objectNamespace ?? to.objectNamespace ?? null
+  return listChangedFields(
+    fillInNamespaces(from, assumedObjectNamespace),
+    fillInNamespaces(to, assumedObjectNamespace),
+  )
 }
 
 /**

@@ -14,12 +14,10 @@ import { sortNewHostManifests } from '../set-ups/item-order.ts'
 // answer": the answer "deployed etcd" with the flag as its saved value. When the user chooses deployed etcd
 // again, the flag is restored.
 //
-// So a change has two steps:
+// A change has three steps:
 // 1. Write the new answer, and restore its saved values.
-// 2. Save the values of the old answer.
-//
-// In the code, a `writtenConfig` is what an answer gives by itself: etcd without the flag. A `userConfig`
-// also has the user's own settings: etcd with the flag. The saved values are the difference between the two.
+// 2. Save the old answer.
+// 3. "Refresh" the answers that were saved earlier, so that they can be restored from the new config too.
 
 /** A switch from one answer to another that is about to happen. */
 interface AnswerChange {
@@ -33,9 +31,6 @@ interface AnswerChange {
   readonly environment: ActionEnvironment
 }
 
-/** Simulating is slow, so only this many of the newest saved answers take part in it. */
-const maxSimulatedSavedAnswers = 4
-
 /** Changes the answer to a question. This is the only way in which a question rewrites settings. */
 export function changeAnswer(
   config: Config,
@@ -45,8 +40,8 @@ export function changeAnswer(
 ): Config {
   const change = prepareAnswerChange(config, question, newAnswer, environment)
   if (change === null) return config
-  const newConfig = switchToNewAnswer(change)
-  return updateSavedAnswers(newConfig, change)
+  const newConfig = switchToNewAnswer(change) // Step 1.
+  return updateSavedAnswers(newConfig, change) // Steps 2 and 3.
 }
 
 /** Collects what a change of the answer needs. Returns null if the question already has that answer. */
@@ -62,26 +57,6 @@ export function prepareAnswerChange(
   return { question, oldConfig, oldAnswer, newAnswer, savedAnswers, environment }
 }
 
-/**
- * Writes the new answer and restores the values that were saved for it. If it was never saved, it inherits
- * values from other saved answers.
- */
-function switchToNewAnswer(change: AnswerChange): Config {
-  const { question, oldConfig, newAnswer, savedAnswers, environment } = change
-  const writtenConfig = writeAnswer(oldConfig, question, newAnswer, environment)
-  const savedAnswer = savedAnswers.find(({ answer }) => answer === newAnswer)
-  const restoredConfig = savedAnswer
-    ? restoreAfterWriting(savedAnswer, writtenConfig, change)
-    : inheritSavedValues(writtenConfig, change)
-  if (restoredConfig === writtenConfig) return writtenConfig
-
-  // The restored values are discarded if they would make the question read as a different answer.
-  const hasNewAnswer = (config: Config): boolean =>
-    question.read(buildFormState(config, environment)) === newAnswer
-  const isNewAnswerLost = !hasNewAnswer(restoredConfig) && hasNewAnswer(writtenConfig)
-  return isNewAnswerLost ? writtenConfig : restoredConfig
-}
-
 /** Writes an answer and updates the set-ups, without restoring saved values. */
 export function writeAnswer(
   config: Config,
@@ -91,33 +66,62 @@ export function writeAnswer(
 ): Config {
   const formState = buildFormState(config, environment)
   if (question.read(formState) === answer) return config
-  const writtenConfig = question.applyAnswer(formState, answer, environment)
-  const overrides = sortNewHostManifests(config.overrides, writtenConfig.overrides)
-  return updateSetUps(config, applyPatch(writtenConfig, { overrides }), environment)
+  const answeredConfig = question.applyAnswer(formState, answer, environment)
+  const overrides = sortNewHostManifests(config.overrides, answeredConfig.overrides)
+  return updateSetUps(config, applyPatch(answeredConfig, { overrides }), environment)
 }
 
-/**
- * Returns `writtenConfig` with the saved values merged in. `writtenConfig` is the result of writing the saved
- * answer into the old config.
- *
- * A saved value may conflict with a setting. It replaces a setting that the answer has just written, but not
- * one that the user had before. Comparing the configs before and after writing tells the two cases apart.
- */
-function restoreAfterWriting(savedAnswer: SavedAnswer, writtenConfig: Config, change: AnswerChange): Config {
-  const { oldConfig, environment } = change
-  return restoreSavedValues(savedAnswer, { configBefore: oldConfig, configAfter: writtenConfig }, environment)
-}
+/** Simulating is slow, so only this many of the newest saved answers take part in it. */
+const maxSimulatedSavedAnswers = 4
 
-/**
- * Writes an answer into `startConfig` only to see the result.
- *
- * Some answers call `changeAnswer` for other questions. Such a nested call would run simulations of its own
- * for each earlier saved answer, which would multiply the cost. `skipsSavedAnswerRefresh` turns those
- * simulations off.
- */
-function simulateWriting(startConfig: Config, answer: string, change: AnswerChange): Config {
+/** Writes an answer only to see the result. */
+function simulateAnswer(config: Config, answer: string, change: AnswerChange): Config {
+  // Some answers also change the answers to other questions. Those nested changes skip step 3, because its
+  // simulations would multiply the cost.
   const environment = { ...change.environment, skipsSavedAnswerRefresh: true }
-  return writeAnswer(startConfig, change.question, answer, environment)
+  return writeAnswer(config, change.question, answer, environment)
+}
+
+/** Two configs with the same answer. Their difference is what has to be saved for that answer. */
+interface ConfigPair {
+  /** What the answer gives by itself, such as etcd without the flag. */
+  readonly writtenConfig: Config
+  /** The same with the user's own settings, such as etcd with the flag. */
+  readonly userConfig: Config
+}
+
+/** Simulates that the user returns from the old answer to a saved answer. */
+function simulateReturn(savedAnswer: SavedAnswer, change: AnswerChange): ConfigPair {
+  const writtenConfig = simulateAnswer(change.oldConfig, savedAnswer.answer, change)
+  return { writtenConfig, userConfig: restoreSavedAnswer(savedAnswer, writtenConfig, change) }
+}
+
+/** Adds the values of a saved answer to `writtenConfig`, which is the old config with that answer written. */
+function restoreSavedAnswer(savedAnswer: SavedAnswer, writtenConfig: Config, change: AnswerChange): Config {
+  // A saved value replaces a setting that the answer has just written, but not a setting that the user had
+  // before. The configs before and after writing tell the two cases apart.
+  const configs = { configBefore: change.oldConfig, configAfter: writtenConfig }
+  return restoreSavedValues(savedAnswer, configs, change.environment)
+}
+
+/**
+ * Step 1: writes the new answer, and restores the values that were saved for it. An answer that was never
+ * saved inherits values from other saved answers.
+ */
+function switchToNewAnswer(change: AnswerChange): Config {
+  const { question, oldConfig, newAnswer, savedAnswers, environment } = change
+  const writtenConfig = writeAnswer(oldConfig, question, newAnswer, environment)
+  const savedAnswer = savedAnswers.find(({ answer }) => answer === newAnswer)
+  const userConfig = savedAnswer
+    ? restoreSavedAnswer(savedAnswer, writtenConfig, change)
+    : inheritSavedValues(writtenConfig, change)
+  if (userConfig === writtenConfig) return writtenConfig
+
+  // The restored values are discarded if they would make the question read as a different answer.
+  const hasNewAnswer = (config: Config): boolean =>
+    question.read(buildFormState(config, environment)) === newAnswer
+  const isNewAnswerLost = !hasNewAnswer(userConfig) && hasNewAnswer(writtenConfig)
+  return isNewAnswerLost ? writtenConfig : userConfig
 }
 
 /**
@@ -129,88 +133,81 @@ function inheritSavedValues(writtenConfig: Config, change: AnswerChange): Config
   const answersToInheritFrom = change.savedAnswers.filter(hasSavedValues).slice(0, maxSimulatedSavedAnswers)
   let config = writtenConfig
   for (const savedAnswer of answersToInheritFrom) {
-    config = restoreWithoutOverwriting(findInheritedValues(savedAnswer, change), config, change.environment)
+    const inheritedValues = findValuesKeptByDirectSwitch(savedAnswer, change)
+    // An inherited value must not replace any setting. Passing the same config as before and after achieves
+    // that, because no setting then counts as just written.
+    config = restoreSavedValues(
+      inheritedValues,
+      { configBefore: config, configAfter: config },
+      change.environment,
+    )
   }
   return config
 }
 
-/**
- * Returns the values of a saved answer that would survive a direct switch from that answer to the new answer.
- * In the example above, the saved answer is "Ingress", the old answer is "Internal only", and the new answer
- * is "Gateway".
- */
-function findInheritedValues(savedAnswer: SavedAnswer, change: AnswerChange): SavedValues {
-  const { oldConfig, newAnswer, environment } = change
-  // Go from "Internal only" back to "Ingress", once without and once with the saved address.
-  const withoutSavedValues = simulateWriting(oldConfig, savedAnswer.answer, change)
-  const withSavedValues = restoreAfterWriting(savedAnswer, withoutSavedValues, change)
-  // Switch both configs to "Gateway". If the two results still differ in the address, the address has
-  // survived.
-  const writtenConfig = simulateWriting(withoutSavedValues, newAnswer, change)
-  const userConfig = simulateWriting(withSavedValues, newAnswer, change)
-  return findValuesToSave({ writtenConfig, userConfig }, environment)
-}
-
-/** Restores saved values, but keeps each setting of `config` that conflicts with them. */
-function restoreWithoutOverwriting(
-  savedValues: SavedValues,
-  config: Config,
-  environment: ActionEnvironment,
-): Config {
-  // With the same config before and after, no setting counts as just written, so none is replaced.
-  return restoreSavedValues(savedValues, { configBefore: config, configAfter: config }, environment)
+/** Returns the user's settings that a direct switch from a saved answer to the new answer would keep. */
+function findValuesKeptByDirectSwitch(savedAnswer: SavedAnswer, change: AnswerChange): SavedValues {
+  // Return to "Ingress". One config of the pair has the user's address, and the other does not.
+  const pairAtSavedAnswer = simulateReturn(savedAnswer, change)
+  // Switch both configs to "Gateway".
+  const pairAtNewAnswer: ConfigPair = {
+    writtenConfig: simulateAnswer(pairAtSavedAnswer.writtenConfig, change.newAnswer, change),
+    userConfig: simulateAnswer(pairAtSavedAnswer.userConfig, change.newAnswer, change),
+  }
+  // Return the difference of the pair. If the switch keeps the address, the two configs still differ in it.
+  return findValuesToSave(pairAtNewAnswer, change.environment)
 }
 
 /**
- * Saves the old answer, and refreshes the answers that were saved earlier. `newConfig` already has the new
- * answer.
+ * Steps 2 and 3: saves the old answer, and refreshes the answers that were saved earlier. `newConfig` already
+ * has the new answer.
  */
 export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Config {
-  const { question, oldConfig, oldAnswer, newAnswer, environment } = change
+  const { question, oldConfig, oldAnswer } = change
   const answersToSave: SavedAnswer[] = []
   if (oldAnswer !== null) {
-    answersToSave.push(buildSavedAnswer(oldAnswer, { newConfig, userConfig: oldConfig }, change))
+    answersToSave.push(buildSavedAnswer({ answer: oldAnswer, userConfig: oldConfig }, newConfig, change))
   }
-
-  const shouldRefresh = !environment.skipsSavedAnswerRefresh
-  for (const [index, savedAnswer] of change.savedAnswers.entries()) {
-    // The values of the new answer have been restored, so they are no longer saved.
-    if (savedAnswer.answer === newAnswer) continue
-    const isAmongNewest = index < maxSimulatedSavedAnswers
-    // An older answer without values has nothing to restore, so it is forgotten.
-    if (!isAmongNewest && !hasSavedValues(savedAnswer)) continue
-    const isRefreshed = isAmongNewest && shouldRefresh
-    answersToSave.push(isRefreshed ? refreshSavedAnswer(savedAnswer, newConfig, change) : savedAnswer)
-  }
+  answersToSave.push(...refreshEarlierAnswers(newConfig, change))
   return withSavedAnswers(forgetSavedSetUpValues(newConfig, question), question.id, answersToSave)
 }
 
-/**
- * Builds the saved answer for a later return from `newConfig` to `answer`.
- * @param userConfig the config that the user should get back on that return
- */
+/** Builds a saved answer, so that a later return from `newConfig` to `answer` gives the user `userConfig`. */
 function buildSavedAnswer(
-  answer: string,
-  { newConfig, userConfig }: { readonly newConfig: Config; readonly userConfig: Config },
+  { answer, userConfig }: { readonly answer: string; readonly userConfig: Config },
+  newConfig: Config,
   change: AnswerChange,
 ): SavedAnswer {
-  const writtenConfig = simulateWriting(newConfig, answer, change)
+  const writtenConfig = simulateAnswer(newConfig, answer, change)
   const savedValues = findValuesToSave({ writtenConfig, userConfig }, change.environment)
   // `choice` is the stored name for the ID of the question.
   return { choice: change.question.id, answer, ...savedValues }
 }
 
 /**
- * Updates an answer that was saved earlier. For example, the user has gone from deployed etcd to SQLite, and
- * now chooses an external database. The saved values of etcd were computed for a return from SQLite. They
- * must now work for a return from the external database.
+ * Returns the earlier saved answers that stay saved. The newest of them are refreshed.
+ *
+ * For example, the user has gone from deployed etcd to SQLite, and now chooses an external database. The
+ * saved values of etcd were computed for a return from SQLite. A return from the external database must give
+ * the user the same config.
  */
-function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change: AnswerChange): SavedAnswer {
-  // Go from SQLite (`oldConfig`) back to etcd, to see what the user would have got back.
-  const writtenConfig = simulateWriting(change.oldConfig, savedAnswer.answer, change)
-  const userConfig = restoreAfterWriting(savedAnswer, writtenConfig, change)
-  // A return from the external database (`newConfig`) must give the user that same config.
-  return buildSavedAnswer(savedAnswer.answer, { newConfig, userConfig }, change)
+function refreshEarlierAnswers(newConfig: Config, change: AnswerChange): readonly SavedAnswer[] {
+  const { savedAnswers, newAnswer, environment } = change
+  // Step 1 has restored the values of the new answer, so that answer is no longer saved.
+  const isOtherAnswer = ({ answer }: SavedAnswer): boolean => answer !== newAnswer
+  const newestAnswers = savedAnswers.slice(0, maxSimulatedSavedAnswers).filter(isOtherAnswer)
+  // An older answer is never refreshed, so it is only worth keeping if it has values to restore.
+  const olderAnswers = savedAnswers
+    .slice(maxSimulatedSavedAnswers)
+    .filter(isOtherAnswer)
+    .filter(hasSavedValues)
+  if (environment.skipsSavedAnswerRefresh) return [...newestAnswers, ...olderAnswers]
+
+  const refreshedAnswers = newestAnswers.map((savedAnswer) => {
+    const { userConfig } = simulateReturn(savedAnswer, change)
+    return buildSavedAnswer({ answer: savedAnswer.answer, userConfig }, newConfig, change)
+  })
+  return [...refreshedAnswers, ...olderAnswers]
 }
 
 /**
@@ -222,6 +219,7 @@ function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change:
  */
 function forgetSavedSetUpValues(config: Config, question: Question): Config {
   const controlledSetUp = setUps.find((setUp) => setUp.question?.questionId === question.id)
-  const ownedPaths = controlledSetUp?.ownedPaths ?? []
+  const ownedPaths = controlledSetUp?.ownedPaths
+  if (!ownedPaths) return config
   return rewriteSavedValues(config, (values) => withoutOwnedValues(values, { ownedPaths }))
 }

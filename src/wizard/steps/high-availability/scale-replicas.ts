@@ -1,54 +1,24 @@
-import {
-  applyPatch,
-  isSameJson,
-  isObject,
-  type Json,
-  type JsonObject,
-  mergeValuesInOrder,
-  applyEditToValues,
-  diffValues,
-  toSetOrUnsetEdit,
-  type Config,
-} from '../../../core/index.ts'
+import { applyPatch, type JsonObject, type Config } from '../../../core/index.ts'
 import { type ActionEnvironment, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import {
-  podComponentPaths,
   nodeSpreadQuestions,
   type PodComponentId,
   countComponentReplicas,
   getReplicasPath,
 } from '../../form/pod-components.ts'
-import { buildSetOrUnsetEdit, hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
+import { buildSetOrUnsetEdit, hasEtcdPods, getDottedValue } from '../../form/conditions.ts'
 import type { FormState } from '../../form/step.ts'
 import { readStoreId } from '../backing-store/stores.ts'
-import {
-  buildDeployedEtcd,
-  buildDnsReplicas,
-  buildSsdPersistence,
-  buildProductionResources,
-  buildSpreadScheduling,
-} from '../start/preset-values.ts'
-import { buildStartingPointInput } from '../start/write.ts'
+import { withoutPresetSpreadRules, withPresetValues } from './component-preset.ts'
 import { hasDnsPods } from './step.ts'
-import { computeAddedContainerLimits } from '../isolation/policies.ts'
 
 // Scales the control plane, etcd and CoreDNS so that a given number of nodes may fail. A component with
 // several replicas also gets the settings of "the preset", which here is always "Highly available".
-//
-// The config does not store how many nodes may fail. The form computes that number from the replica counts:
-// it is the number of failures that the weakest component survives.
 
 interface ComponentSize {
   readonly component: PodComponentId
   readonly replicaCount: number
 }
-
-const presetControlPlaneReplicas = 3
-const presetDnsReplicas = 2
-
-// Two answers to the question whether the pods of a component must run on different nodes.
-const requiredSpreadAnswer = 'always'
-const preferredSpreadAnswer = 'if-possible'
 
 /**
  * Sets the replicas of each component so that `toleratedFailures` nodes (0, 1 or 2) may fail, and requires
@@ -86,15 +56,19 @@ function countEtcdMembers(toleratedFailures: number): number {
   return 2 * toleratedFailures + 1
 }
 
+const presetControlPlaneReplicas = 3
+
 function countControlPlaneReplicas(state: FormState, toleratedFailures: number): number {
   // With embedded etcd, each pod of the control plane is a member of etcd.
   if (readStoreId(state.view.effectiveValues) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)
   const minReplicas = toleratedFailures + 1
   if (toleratedFailures !== 1) return minReplicas
 
-  // For one failure, we prefer the preset's 3 pods to the minimum of 2. These 3 pods survive two failures,
-  // but the form still shows "one" as long as etcd or CoreDNS is weaker. Without such a component, it would
-  // show "two".
+  // The user has chosen one failure. 2 pods are enough for that, but we prefer the 3 pods of the preset.
+  //
+  // There is one exception. The form does not store the user's choice. It shows how many failures the weakest
+  // component survives. If the control plane is the only component, 3 pods would make the form show two
+  // failures, although the user has chosen one.
   return isControlPlaneOnlyComponentOnHost(state) ? minReplicas : presetControlPlaneReplicas
 }
 
@@ -105,18 +79,6 @@ function isControlPlaneOnlyComponentOnHost({ config, view }: FormState): boolean
   return !hasEtcdPods(config, view) && !hasDnsPodsOnHost
 }
 
-function scaleToOnePod(config: Config, size: ComponentSize, environment: ActionEnvironment): Config {
-  const overrides = withoutPresetSpreadRules(config, size.component)
-  return setReplicaCount(applyPatch(config, { overrides }), size, environment)
-}
-
-/** Adds the preset's values, sets the replica count, and makes sure that the pods run on different nodes. */
-function scaleToSeveralPods(config: Config, size: ComponentSize, environment: ActionEnvironment): Config {
-  const overrides = mergeOverridesWithPreset(config, size.component, environment)
-  const scaledConfig = setReplicaCount(applyPatch(config, { overrides }), size, environment)
-  return requireDifferentNodes(scaledConfig, size.component, environment)
-}
-
 function setReplicaCount(
   config: Config,
   { component, replicaCount }: ComponentSize,
@@ -125,6 +87,15 @@ function setReplicaCount(
   const edit = buildSetOrUnsetEdit(getReplicasPath(component), replicaCount)
   return applyEditsToConfig(buildFormState(config, environment), [edit])
 }
+
+function scaleToOnePod(config: Config, size: ComponentSize, environment: ActionEnvironment): Config {
+  const overrides = withoutPresetSpreadRules(config, size.component)
+  return setReplicaCount(applyPatch(config, { overrides }), size, environment)
+}
+
+// Each component has a question whether its pods must run on different nodes. These are two of the answers.
+const requiredSpreadAnswer = 'always'
+const preferredSpreadAnswer = 'if-possible'
 
 function requireDifferentNodes(
   config: Config,
@@ -137,11 +108,19 @@ function requireDifferentNodes(
   return applyEditsToConfig(state, spreadQuestion.applyAnswer(state, requiredSpreadAnswer))
 }
 
+function scaleToSeveralPods(config: Config, size: ComponentSize, environment: ActionEnvironment): Config {
+  const overrides = addPresetIfNeeded(config, size.component, environment)
+  const scaledConfig = setReplicaCount(applyPatch(config, { overrides }), size, environment)
+  // The preset requires different nodes. But the user's own scheduling settings win against the preset, so
+  // the requirement may still be missing.
+  return requireDifferentNodes(scaledConfig, size.component, environment)
+}
+
 /**
- * Returns the overrides, completed by the preset's values for a component. If the pods of the component
- * already require different nodes, the overrides are returned unchanged.
+ * Returns the overrides with the preset's settings for a component. A component that already has several
+ * pods, and requires different nodes for them, does not need the preset.
  */
-function mergeOverridesWithPreset(
+function addPresetIfNeeded(
   config: Config,
   component: PodComponentId,
   environment: ActionEnvironment,
@@ -151,66 +130,9 @@ function mergeOverridesWithPreset(
   const spreadAnswer = hasSeveralPods ? nodeSpreadQuestions[component].read(state) : null
   if (spreadAnswer === requiredSpreadAnswer) return config.overrides
 
-  // The preset has a rule about different nodes too. If the pods have a weaker form of that rule, the merge
-  // would leave both rules side by side. So the weaker rule is made a requirement before the merge.
+  // The pods may merely prefer different nodes. Adding the preset would then leave that preference beside the
+  // preset's requirement. So the preference is turned into a requirement first.
   const prefersDifferentNodes = spreadAnswer === preferredSpreadAnswer
   const { overrides } = prefersDifferentNodes ? requireDifferentNodes(config, component, environment) : config
-
-  // If there is a LimitRange, the overrides also contain container limits that the wizard has added. The
-  // preset may replace those limits, but nothing that the user has set.
-  const userValues = withoutSettings(overrides, computeAddedContainerLimits(state))
-  // Later values win. Starting from `overrides` keeps the order of their keys.
-  return mergeValuesInOrder([overrides, buildPresetValues(component, config), userValues])
-}
-
-/** Removes from `values` every setting that `settingsToRemove` has. */
-function withoutSettings(values: JsonObject, settingsToRemove: JsonObject): JsonObject {
-  // The difference to an empty map lists every setting as a removal.
-  const removalEdits = diffValues(settingsToRemove, {}).map(toSetOrUnsetEdit)
-  return removalEdits.reduce(applyEditToValues, values)
-}
-
-/** Returns the settings that the preset has for a component, such as resources and scheduling. */
-function buildPresetValues(component: PodComponentId, config: Config): JsonObject {
-  const presetInput = buildStartingPointInput(config)
-  if (component === 'etcd') return { controlPlane: { backingStore: buildDeployedEtcd(presetInput) } }
-  if (component === 'coredns')
-    return { controlPlane: { coredns: buildDnsReplicas(presetDnsReplicas, presetInput) } }
-  const appLabel = 'vcluster'
-  const statefulSet: Record<string, Json> = {
-    resources: buildProductionResources(config.chart),
-    scheduling: buildSpreadScheduling(appLabel, presetInput),
-  }
-  if (readStoreId(config.overrides) === 'embedded-etcd')
-    statefulSet['persistence'] = buildSsdPersistence('10Gi', presetInput)
-  return { controlPlane: { statefulSet } }
-}
-
-/**
- * Returns the overrides without the preset's anti-affinity and topology spread, which a single pod does not
- * need. Rules that the user wrote are kept.
- */
-function withoutPresetSpreadRules(config: Config, component: PodComponentId): JsonObject {
-  const presetValues = buildPresetValues(component, config)
-  const schedulingPath =
-    component === 'coredns' ? podComponentPaths.coredns : `${podComponentPaths[component]}.scheduling`
-  let values = config.overrides
-  for (const key of ['affinity.podAntiAffinity', 'topologySpreadConstraints']) {
-    const path = `${schedulingPath}.${key}`
-    const currentRules = withoutStrictness(getDottedValue(config.overrides, path))
-    const presetRules = withoutStrictness(getDottedValue(presetValues, path))
-    if (isSameJson(currentRules, presetRules)) values = withDottedValue(values, path, undefined)
-  }
-  return values
-}
-
-/**
- * Blanks the fields that distinguish a required topology spread from a preferred one, so that the two compare
- * as equal.
- */
-function withoutStrictness(rules: Json | undefined): Json | undefined {
-  if (!Array.isArray(rules)) return rules
-  return rules.map((rule: Json) =>
-    isObject(rule) ? { ...rule, whenUnsatisfiable: null, minDomains: null } : rule,
-  )
+  return withPresetValues(overrides, component, state)
 }
