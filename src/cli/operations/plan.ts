@@ -15,8 +15,11 @@ import { describeVersionsFromComments } from '../plan/header-comments.ts'
 // The work behind `plan --from FILE --to FILE`, shared by the command, the library and the MCP server.
 //
 // A change has two sides: the running side is read from `--from`, and the new side from `--to`. Each file is
-// either a plain values file or an installer file, such as a HelmRelease.
-// In a side, the field `file` holds the text of the installer file, and not its name.
+// either a plain values file or an installer file, such as a HelmRelease. A side has two fields about its
+// file:
+// - `file` is the whole text of the file. It is null for input that cannot be edited, such as the output of a
+//   command.
+// - `installer` is null for a plain values file.
 
 export interface PlanSuccess {
   readonly ok: true
@@ -84,7 +87,10 @@ async function planLoadedChange(change: LoadedChange): Promise<PlanSuccess> {
 /**
  * Implements `plan --values VERSION`: returns the text to deploy for one step of an upgrade, including
  * secrets. The text is the `--from` file with the values and the chart version of the step, so the release
- * keeps its name and namespace. If the `--from` file cannot be edited, the text is a plain values file.
+ * keeps its name and namespace.
+ *
+ * The text is a new plain values file instead in two cases: the user asks for that with `isOnlyValues`, or we
+ * cannot edit the `--from` file.
  * @throws UsageError
  */
 export function createFileForUpgradeStep(
@@ -179,12 +185,14 @@ function revealsSecret(
   change: LoadedChange,
 ): boolean {
   // `newSideAsWritten` is the new side without the `--set` options of the command line.
-  const { file: newFileText, installer: installerInNewFile } = change.newSideAsWritten
-  const { file: runningFileText } = change.runningSide
-  // A secret in either of the user's installer files counts as already revealed.
-  const alreadyRevealedText = `${runningFileText ?? ''}\n${installerInNewFile ? (newFileText ?? '') : ''}`
+  const { runningSide, newSideAsWritten } = change
+  const isNewSideInstallerFile = Boolean(newSideAsWritten.installer)
+  const runningInstallerText = runningSide.file ?? ''
+  const newInstallerText = isNewSideInstallerFile ? (newSideAsWritten.file ?? '') : ''
+  // A secret counts as added only if `before` lacks it. So we pass both of the user's installer files there.
+  const textsOfUser = [runningInstallerText, newInstallerText].join('\n')
   return addsSecretToCommittableFile(
-    { name: fileName, before: alreadyRevealedText, after: text },
+    { name: fileName, before: textsOfUser, after: text },
     listSecrets(step.values),
   )
 }

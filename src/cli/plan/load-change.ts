@@ -39,6 +39,8 @@ import {
 // 3. Load the chart of each side.
 // 4. Decide the release name, the host cluster and the installer.
 // 5. Render the running side, which its chart must accept.
+//
+// A `PlanSide` is an `ImportedRelease` with one more field: `sources`, the files from which it was imported.
 
 interface ChangeCharts {
   readonly runningChart: LoadedChart
@@ -53,9 +55,9 @@ export interface LoadedChange extends ReleaseEnvironment {
   readonly runningSide: PlanSide
   /** The running values have the format before 0.20. */
   readonly hasLegacyRunningValues: boolean
-  /** The new side exactly as its files have it, with the names and texts of those files. */
+  /** The new side exactly as its files have it. */
   readonly newSideAsWritten: PlanSide
-  /** The new side after the `--set` options. This is what will be installed. */
+  /** The release that will be installed: the new side after the `--set` options. No file has these values. */
   readonly newSideWithSetFlags: ImportedRelease
   readonly charts: ChangeCharts
   /** The running side, rendered. */
@@ -85,7 +87,11 @@ type ChangeSides = Pick<
  * @throws UsageError
  */
 export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promise<LoadedChange | null> {
-  const { options, team, explicitChartVersion } = await completeOptions(io, input)
+  const typedOptions = await normaliseChartOptions(io, input)
+  const firstNewFilePath = typedOptions.to?.[0]
+  const teamFile = await loadTeamFile(io, typedOptions, firstNewFilePath)
+  const team = teamFile?.team ?? null
+  const options = addTeamDefaults(typedOptions, 'plan', teamFile)
 
   const sides = await readSides(io, options)
   if (!sides) return null
@@ -94,14 +100,16 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
   // Legacy values are converted for the oldest chart with the current format. Otherwise, `--from-chart` may
   // give the running version.
   const runningChartVersion = sides.hasLegacyRunningValues ? oldestNonLegacyMinor : options.fromChart
-  // The user's own `--chart` wins. Next comes a version in the new files, and last the team's default.
-  const newChartVersion = explicitChartVersion ?? getSupportedVersion(newSideWithSetFlags) ?? options.chart
+  // A typed `--chart` wins over a version in the new files, but the team's default for `--chart` does not.
+  const newChartVersion = typedOptions.chart ?? getSupportedVersion(newSideWithSetFlags) ?? options.chart
   const { runningChart, newChart } = await loadSideCharts(
     { fromChart: runningChartVersion, chart: newChartVersion },
     runningSide,
     newSideWithSetFlags,
   )
 
+  // The environment is what both sides share. Its `config` has the release name and the host cluster. It also
+  // has the `installer`, and a function that renders values for that release.
   const environment = await loadReleaseEnvironment(io, options, {
     runningSide,
     runningChart,
@@ -130,6 +138,7 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
     runningRelease,
     unreadableValuesNotes: [
       ...listUnreadableValuesNotes('--from', runningSide, runningSide.sources),
+      // `--set` may supply a value that the files lack, so the final values count.
       ...listUnreadableValuesNotes('--to', newSideWithSetFlags, newSideAsWritten.sources),
     ],
     newChartSupport: getChartSupport(newChart, newSideWithSetFlags),
@@ -138,21 +147,6 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
       runningSide,
       newSideWithSetFlags,
     ),
-  }
-}
-
-/**
- * Adds the defaults in the team's file to the options. `explicitChartVersion` is the `--chart` that the user
- * has typed.
- */
-async function completeOptions(io: ReadingIo, input: PlanChangeOptions) {
-  const userOptions = await normaliseChartOptions(io, input)
-  const firstNewFilePath = userOptions.to?.[0]
-  const teamFile = await loadTeamFile(io, userOptions, firstNewFilePath)
-  return {
-    options: addTeamDefaults(userOptions, 'plan', teamFile),
-    team: teamFile?.team ?? null,
-    explicitChartVersion: userOptions.chart,
   }
 }
 
@@ -184,14 +178,10 @@ async function applySetFlags(
   options: PlanChangeOptions,
   side: PlanSide,
 ): Promise<ImportedRelease> {
-  // `applyHelmSetOptions` also supports a chart that wraps vCluster. In a plan, `--set` always names paths in
-  // the values of vCluster. So we say that those values are at the top (an empty path), and that a wrapper
-  // has no values.
-  const result = await applyHelmSetOptions(io, options, {
-    imported: side,
-    vclusterPath: [],
-    wrapperValues: {},
-  })
+  // A side has only the values of vCluster, even if they come from a chart that has vCluster as a dependency.
+  // So the paths in `--set` need no prefix, and there are no other values to change.
+  const withoutOuterChart = { vclusterPath: [], wrapperValues: {} }
+  const result = await applyHelmSetOptions(io, options, { imported: side, ...withoutOuterChart })
   return result.imported
 }
 

@@ -13,7 +13,7 @@ import { isRankedBefore } from '../symptoms/precedence-groups.ts'
 export interface ProblemDetails {
   /** A symptom, together with its `subject`: the Kubernetes object that has the symptom. */
   readonly problem: ObservedProblem
-  /** The whole pasted text. Of a very long log, only the lines around the problem. */
+  /** The text in which clues are searched: the whole pasted text, or only a part of a very long log. */
   readonly nearbyText: string
   /** The setting that the error message names. */
   readonly settingPath: Path | null
@@ -50,11 +50,10 @@ export function collectProblemDetails(
   const { evidence } = outputWithClusters
   const problem = { ...foundProblem, subject: completeSubject(foundProblem, outputWithClusters) }
   const { symptom, logSources, lineIndex } = problem
-  // `faultCandidateLines` is the pasted text, with the lines that cannot report a fault left blank.
   const message = evidence.messageLines[lineIndex] ?? ''
-  const nearbyText = extractNearbyText(evidence, lineIndex)
+  const searchText = extractSearchText(evidence, lineIndex)
   // Helm's schema errors span several lines, so the setting may be on another line than the message.
-  const textWithSetting = schemaErrorPattern.test(nearbyText) ? nearbyText : message
+  const textWithSetting = schemaErrorPattern.test(searchText) ? searchText : message
   const settingPath =
     symptom.id === 'config-unknown-field'
       ? findPathOfUnknownField(message, values, settingVersionTree)
@@ -62,21 +61,22 @@ export function collectProblemDetails(
   const mayBeVersionMismatch = symptom.causes?.some((cause) => cause.isVersionMismatch)
   return {
     problem,
-    nearbyText,
+    nearbyText: searchText,
     settingPath,
     settingVersionRange:
       settingPath && mayBeVersionMismatch
         ? describeVersionsWithSetting(settingPath, findSettingVersions)
         : null,
     failedDnsLookup: symptom.id === 'address-unknown' ? parseFailedLookup(message, logSources) : null,
-    involvesVirtualCluster: hasLinkToVirtualCluster(problem, outputWithClusters, nearbyText),
+    involvesVirtualCluster: hasLinkToVirtualCluster(problem, outputWithClusters, searchText),
   }
 }
 
 const maxFullySearchedLines = 3000
 const nearbyLineCount = 60
 
-function extractNearbyText({ allLines }: ParsedOutput, lineIndex: number): string {
+/** Returns the whole pasted text. Of a very long log, it returns only the lines around the given line. */
+function extractSearchText({ allLines }: ParsedOutput, lineIndex: number): string {
   const isLongLog = allLines.length > maxFullySearchedLines
   if (!isLongLog) return allLines.join('\n')
   return allLines.slice(Math.max(0, lineIndex - nearbyLineCount), lineIndex + nearbyLineCount).join('\n')
@@ -91,12 +91,12 @@ const vclusterMentionPattern = /vcluster|loft\.sh|(?:roles?|accounts?)\S* "vc-/i
 function hasLinkToVirtualCluster(
   { subject, logSources }: ObservedProblem,
   { knownClusters, deploymentMode }: OutputWithClusters,
-  nearbyText: string,
+  searchText: string,
 ): boolean {
   if (subject.cluster !== undefined || logSources.has('syncer')) return true
   // A subject that has a name but no cluster is not linked, whatever the rest of the text mentions.
   if (subject.name !== undefined) return false
-  return knownClusters.size > 0 || deploymentMode !== null || vclusterMentionPattern.test(nearbyText)
+  return knownClusters.size > 0 || deploymentMode !== null || vclusterMentionPattern.test(searchText)
 }
 
 /**
@@ -117,8 +117,8 @@ function completeSubject(
   const unreadyPod = occursAfterPodCreation(symptom) ? findOnlyUnreadyPod(evidence) : undefined
   if (unreadyPod) return buildPodSubject(unreadyPod.name, unreadyPod.namespace)
 
-  // The second guess is the only pod that the user mentions. This guess is needed only for a symptom that any
-  // pod can have, because the pod's name then shows whether the problem is about vCluster.
+  // Some symptoms can occur in any pod, so only the pod's name shows whether vCluster is involved. For these
+  // symptoms, we make a second guess: the only pod that the user mentions.
   if (symptom.alsoOccursWithoutVcluster) {
     const mentionedPod = findOnlyMentionedPod(evidence.messageLines)
     if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
@@ -126,10 +126,14 @@ function completeSubject(
   return subject
 }
 
-/** A symptom's `rankedAs` is the stage of an installation at which the symptom occurs. */
-function occursAfterPodCreation({ rankedAs: symptomStage }: ObservedProblem['symptom']): boolean {
-  const lastStageWithoutPods = 'rejected-object'
-  return isRankedBefore(lastStageWithoutPods, symptomStage)
+/**
+ * Checks whether a symptom occurs only once pods exist. Symptoms are ranked in the order in which they can
+ * occur while a virtual cluster starts. The last rank before any pod exists is that the host cluster rejects
+ * an object.
+ */
+function occursAfterPodCreation(symptom: ObservedProblem['symptom']): boolean {
+  const lastRankWithoutPods = 'rejected-object'
+  return isRankedBefore(lastRankWithoutPods, symptom.rankedAs)
 }
 
 function findOnlyUnreadyPod({ objects }: ParsedOutput): ParsedOutput['objects'][number] | undefined {

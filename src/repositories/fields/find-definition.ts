@@ -22,10 +22,8 @@ import { collectTerraformBlocks, type TerraformCall } from './terraform-blocks.t
 // the HelmRepository of the HelmRelease. The result is the "installer": the name of the tool, and all these
 // objects.
 //
-// Files are read in one of two ways. Either we evaluate a whole folder, as Flux or Terraform would, or we
-// only import the given files. A "traced" value is one that knows its file and line.
+// A "traced" value is one that knows its file and line.
 
-/** The part of an installer that does not depend on the way in which the files were read. */
 type ToolAndObjects = Omit<InstallerDefinition, 'isWholeFolderEvaluated' | 'getFileName'>
 
 /** The files that may belong to the installer of a release. */
@@ -52,15 +50,25 @@ export function findInstallerOfCluster(
   }: Pick<ImportedCluster, 'file' | 'importedRelease' | 'tracedCluster'>,
   allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
-  // `tracedCluster` is the result of evaluating the cluster's folder.
-  if (tracedCluster) return findInstallerInEvaluatedFolder(tracedCluster, allFiles)
-  // Without it, the cluster was imported from a single file, so only that file can have its Flux sources.
-  if (!importedRelease.definition) return null
-  return findInstallerInImportedFiles(importedRelease.definition, {
-    definingFile: file,
+  // `tracedCluster` is the result of evaluating the whole folder, as Flux or Terraform would. Without it, the
+  // cluster was imported from a single file, so only that file can have its Flux sources.
+  if (!tracedCluster) {
+    if (!importedRelease.definition) return null
+    const releaseFiles = { definingFile: file, allFiles, fluxSourceFiles: [file] }
+    return readInstaller(importedRelease.definition, releaseFiles, { isWholeFolderEvaluated: false })
+  }
+
+  // Terraform and Helmfile install a release with a block. Flux and Argo CD use Kubernetes objects instead.
+  const { installingBlock, getFile } = tracedCluster
+  if (!installingBlock) return convertOwnersToInstaller(tracedCluster)
+  const moduleCall = installingBlock.call
+  const releaseFiles = {
+    definingFile: getFile(installingBlock.file),
     allFiles,
-    fluxSourceFiles: [file],
-  })
+    fluxSourceFiles: [],
+    moduleCall: moduleCall && { ...moduleCall, file: getFile(moduleCall.file) },
+  }
+  return readInstaller(installingBlock.definition, releaseFiles, { isWholeFolderEvaluated: true })
 }
 
 /**
@@ -75,43 +83,33 @@ export function findInstallerOfImportedRelease(
   // The release definition names its file only if several files were imported.
   const definingFile = allFiles.find(({ name }) => name === definition.file) ?? allFiles[0]
   if (!definingFile) return null
-  return findInstallerInImportedFiles(definition, { definingFile, allFiles, fluxSourceFiles: allFiles })
+  const releaseFiles = { definingFile, allFiles, fluxSourceFiles: allFiles }
+  return readInstaller(definition, releaseFiles, { isWholeFolderEvaluated: false })
 }
 
-/** The `getFileName` for objects that already refer to their files by the names that messages show. */
-const keepFileName = (fileName: string): string => fileName
-
-function findInstallerInImportedFiles(
-  definition: ReleaseDeclaration,
-  releaseFiles: ReleaseFiles,
-): InstallerDefinition | null {
-  const toolAndObjects = readToolAndObjects(definition, releaseFiles)
-  return toolAndObjects && { ...toolAndObjects, isWholeFolderEvaluated: false, getFileName: keepFileName }
-}
-
-function findInstallerInEvaluatedFolder(
-  { installingBlock, tracedOwners = [], getFile }: TracedClusterWithFiles,
-  allFiles: readonly NamedFile[],
-): InstallerDefinition | null {
-  // Terraform and Helmfile install a release with a block.
-  if (installingBlock) {
-    const moduleCall = installingBlock.call
-    const toolAndObjects = readToolAndObjects(installingBlock.definition, {
-      definingFile: getFile(installingBlock.file),
-      allFiles,
-      fluxSourceFiles: [],
-      moduleCall: moduleCall && { ...moduleCall, file: getFile(moduleCall.file) },
-    })
-    return toolAndObjects && { ...toolAndObjects, isWholeFolderEvaluated: true, getFileName: keepFileName }
-  }
-
-  // For Flux and Argo CD, the evaluation has already collected the objects, as `tracedOwners`. An
-  // example is a HelmRelease, followed by the Kustomization that applies the HelmRelease.
+/**
+ * Builds the installer from the Kubernetes objects that the evaluation of the folder has already collected.
+ * These "owners" are, for example, a HelmRelease and the Kustomization that applies the HelmRelease.
+ */
+function convertOwnersToInstaller({
+  tracedOwners = [],
+  getFile,
+}: TracedClusterWithFiles): InstallerDefinition | null {
   const toolAndObjects = identifyFluxOrArgoCd(convertToInstallerObjects(tracedOwners))
-  // These objects refer to files by their path in the repository, but messages show the name of the opened
-  // file.
+  // The objects refer to each file by its path in the repository. Messages need the name that the user knows.
   const getFileName = (filePath: string): string => getFile(filePath).name
   return toolAndObjects && { ...toolAndObjects, isWholeFolderEvaluated: true, getFileName }
+}
+
+/** Builds the installer by reading its objects from the files. */
+function readInstaller(
+  definition: ReleaseDeclaration,
+  releaseFiles: ReleaseFiles,
+  { isWholeFolderEvaluated }: Pick<InstallerDefinition, 'isWholeFolderEvaluated'>,
+): InstallerDefinition | null {
+  const toolAndObjects = readToolAndObjects(definition, releaseFiles)
+  // Objects that we read here already refer to each file by the name that the user knows.
+  return toolAndObjects && { ...toolAndObjects, isWholeFolderEvaluated, getFileName: (fileName) => fileName }
 }
 
 /**
@@ -127,11 +125,13 @@ function identifyFluxOrArgoCd([
   return { tool, objects: [releaseObject, ...relatedObjects] }
 }
 
-/**
- * Parses one YAML document of a file. Returns a list with the map, or an empty list if the document is not a
- * valid map. The result is cached by the document alone, because a document always belongs to the same file.
- */
-const parseDocumentIfMap = memoizePerObject(
+/** Parses one YAML document of a file. Returns undefined if the document is not a valid map. */
+function parseDocumentAsMap(document: SourceDocument, fileName: string): TracedMap | undefined {
+  return parseMapsCached(document, fileName)[0]
+}
+
+/** The document alone is the key of the cache, because a document always belongs to the same file. */
+const parseMapsCached = memoizePerObject(
   ({ text, linesBefore }: SourceDocument, fileName: string): readonly TracedMap[] => {
     const result = parseTracedYaml(text, (lineInDocument) => ({
       file: fileName,
@@ -147,7 +147,7 @@ const parseDocumentIfMap = memoizePerObject(
  */
 const parseFileAsMaps = memoizePerObject(({ name, text }: NamedFile): readonly TracedMap[] => {
   const { parsedDocuments } = readDocuments(splitDocuments(text, inputLimits.documents))
-  return parsedDocuments.flatMap(({ document }) => parseDocumentIfMap(document, name))
+  return parsedDocuments.flatMap(({ document }) => parseMapsCached(document, name))
 })
 
 /** Reads the objects that belong to a release definition from the files. */
@@ -161,7 +161,7 @@ function readToolAndObjects(
     return { ...blocks, tool: 'Terraform' }
   }
 
-  const [document] = parseDocumentIfMap(definition.source, definingFile.name)
+  const document = parseDocumentAsMap(definition.source, definingFile.name)
   if (!document) return null
   const releasePath = definition.objectPath
   const isHelmfile = !document.entries.has('kind') && releasePath[0] === 'releases'

@@ -48,18 +48,17 @@ export function parseModuleBlock(fileText: string, lineIndex: number): ModuleBlo
  * ```
  */
 export function buildRemoteModuleBody({ body, text, line: lineIndex }: TerraformDefinition): HclBody {
-  // `body` has the entries of the release map, here `chart` and `version`. It also has the entries next to
-  // that map, because some modules expect their `values` there. Here, those entries are the release maps
-  // `shop` and `blog`, which are not arguments.
+  // The import has merged the release map with the map around it, because some modules expect their `values`
+  // in that outer map. So in the example, `body` has `chart` and `version`, but also `shop` and `blog`. We
+  // drop the last two.
   const releaseArguments = omitReleaseMaps(body.attributes)
   const chartVersion = body.attributes['version']
 
-  // `body` lacks the entries further out, here `source`, `version` and `providers`. They are read from the
-  // file.
+  // The arguments of the `module` block itself are read from the file.
   const moduleArguments = parseModuleBlock(text, lineIndex)?.body.attributes ?? {}
   const { source = null, providers = null, version: moduleVersion = null } = moduleArguments
-  // If both versions are equal, the version of the module is left out, so that a change is reported only
-  // once.
+  // If `chart` stands directly in the `module` block, the block's `version` is read as the chart version too.
+  // We then leave out the module version, so that a change of this one argument is reported only once.
   const areVersionsEqual = moduleVersion === chartVersion
   return {
     attributes: {

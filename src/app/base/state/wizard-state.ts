@@ -9,22 +9,32 @@ import {
   type DerivedView,
   type Config,
 } from '../../../core/index.ts'
-import type * as Deriving from '../../../core/derive.ts'
 import type { TeamPolicy } from '../../../core/checks/team/index.ts'
 import { holdExportsDuringLoad } from '../../../ui/pending-loads.ts'
-import type { SetUp } from '../../../wizard/set-ups/set-up.ts'
-import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { setPackageRenderedHandler } from '../loading/offered-charts.ts'
 import { yieldToEventLoop, runTimeSliced, runAfterNextFrame } from '../loading/scheduling.ts'
+import {
+  activateEngine,
+  findMatchingEngine,
+  getActiveEngine,
+  isChartOfConfig,
+  loadEngine,
+  mustLoadRunningChart,
+} from './engine.ts'
 import { initialConfig } from './initial-config.ts'
 import { getTodayIsoDate } from '../text/dates.ts'
 
 // Owns the state of the page, and is the only module that writes it. Components read the state through the
 // hooks in `store.ts`, and change it through `dispatch.ts`.
 //
-// The view is derived from the config. Its outputs, which are the findings and the manifests, need the
-// engine: the rules and the chart's templates. The engine is large, so it is loaded after the first paint.
+// The view is derived from the config. The slow parts of the view are its "outputs": the findings and the
+// manifests. They need the "engine", which has the rules and the chart's templates. The engine is large, so
+// it is loaded after the first paint.
+//
+// So that typing stays fast, an edit in a field is shown in two stages: the values file at once, and the
+// outputs one frame later. Between the two stages, the edit is "pending". A state without a pending edit is
+// "settled".
 
 export interface UndoHistory {
   readonly undoStack: readonly Config[]
@@ -44,11 +54,7 @@ export interface WizardState extends UndoHistory {
    * undo.
    */
   readonly viewBeforeEdit: DerivedView | null
-  /**
-   * An edit in a field is shown in two stages: the values file at once, and the outputs one frame later. In
-   * between, the edit is "pending", and this field holds the state from before the edit. At any other time,
-   * the state is "settled", and this field is null.
-   */
+  /** While an edit is pending, this is the last settled state. Otherwise, it is null. */
   readonly stateBeforePendingEdit: WizardState | null
 }
 
@@ -78,54 +84,13 @@ export function getWizardState(): WizardState {
   return state
 }
 
-/**
- * The rules and the chart's templates. Loaded after the first paint, and again when the chart version
- * changes.
- */
-interface Engine extends Pick<
-  typeof Deriving,
-  'deriveIncrementally' | 'deriveWithLastFindings' | 'deriveManifests' | 'warmUpDerive'
-> {
-  readonly chart: LoadedChart
-  /** The features that take several settings, such as a proxy. */
-  readonly setUps: readonly SetUp[]
-}
-let engine: Engine | null = null
-
-async function loadEngine(config: Config): Promise<Engine> {
-  const [{ deriveIncrementally, deriveWithLastFindings, deriveManifests, warmUpDerive }, { setUps }, chart] =
-    await Promise.all([
-      import('../../../core/derive.ts'),
-      // This module has the code of the user's actions, and also exports the set-ups.
-      import('../../../wizard/actions/perform.ts'),
-      loadBuiltInOrPackagedChart(config.chart, config.cluster.previous?.chart),
-    ])
-  if (!chart) throw new Error(`Chart ${config.chart} is not offered`)
-  return {
-    chart,
-    setUps,
-    deriveIncrementally,
-    deriveWithLastFindings,
-    deriveManifests,
-    warmUpDerive,
-  }
-}
-
-/** A config names its chart by the minor version, such as `0.36`. */
-const isChartOfConfig = ({ catalog }: LoadedChart, config: Config): boolean => catalog.minor === config.chart
-
-/** Returns the engine if it is loaded and has the chart of this config; otherwise null. */
-function findMatchingEngine(config: Config): Engine | null {
-  return engine && isChartOfConfig(engine.chart, config) ? engine : null
-}
-
 let team: TeamPolicy | undefined
 
 /** The inputs of the rules besides the config. */
 export const buildPageEnvironment = (): DeriveOptions => ({
   today: getTodayIsoDate(),
   team,
-  setUps: engine?.setUps,
+  setUps: getActiveEngine()?.setUps,
   // The page has a plan that upgrades a running cluster by one minor version at a time.
   followsUpgradePlan: true,
   isInWebPage: true,
@@ -134,7 +99,7 @@ export const buildPageEnvironment = (): DeriveOptions => ({
 /** Sets a team's rules and its handling of accepted findings, and derives the view again. */
 export function setTeam(teamPolicy: TeamPolicy | undefined): void {
   team = teamPolicy
-  updateViewFromScratch()
+  recomputeOutputs()
 }
 
 /** Derives the view of a config. Until the engine for its chart is loaded, the view has no outputs. */
@@ -153,13 +118,17 @@ export function deriveConfigView(config: Config, catalog = getWizardState().cata
 }
 
 /** Renders the manifests of a config. The list is empty until the engine for its chart is loaded. */
-export function renderConfigManifests(config: Config, chart = engine?.chart): DerivedView['manifests'] {
+export function renderConfigManifests(
+  config: Config,
+  chart = getActiveEngine()?.chart,
+): DerivedView['manifests'] {
+  const engine = getActiveEngine()
   if (!engine || !chart || !isChartOfConfig(chart, config)) return []
   return engine.deriveManifests(config, chart)
 }
 
 /** The chart that rendered the present manifests; null until it is loaded. */
-export const getLoadedChart = (): LoadedChart | null => engine?.chart ?? null
+export const getLoadedChart = (): LoadedChart | null => getActiveEngine()?.chart ?? null
 
 /**
  * The first state that `showConfig` has shown in the browser. React may hydrate parts of the prerendered page
@@ -168,8 +137,9 @@ export const getLoadedChart = (): LoadedChart | null => engine?.chart ?? null
 export let hydrationState: WizardState | null = null
 
 /**
- * Replaces the state and derives its view. The first call in the browser also sets `hydrationState`.
- * `catalog` must be that of the config's chart.
+ * Makes a config the current one, in a settled state. The first call in the browser also sets
+ * `hydrationState`. `catalog` may be that of any patch release of the config's chart, such as 0.36.0 or
+ * 0.36.1.
  */
 export function showConfig(
   config: Config,
@@ -178,15 +148,12 @@ export function showConfig(
 ): void {
   const areOutputsReady = findMatchingEngine(config) !== null
   const view = deriveConfigView(config, catalog)
-  // The caller may pass the catalog of any patch release, such as 0.36.0 or 0.36.1. The state must store the
-  // patch release that the config installs. That is the latest patch release, unless a running release stays
-  // on an earlier one.
-  const latestPatchCatalog = getLatestPatchCatalog(catalog)
-  const catalogToInstall = getCatalogToInstall(config, latestPatchCatalog)
   wizardStore.setState(
     {
       config,
-      catalog: catalogToInstall,
+      // The state needs the exact patch release. That is the latest one, unless a running release stays on an
+      // earlier one.
+      catalog: getCatalogToInstall(config, getLatestPatchCatalog(catalog)),
       view,
       areOutputsReady,
       undoStack,
@@ -200,11 +167,12 @@ export function showConfig(
 }
 
 /**
- * Shows an edit in two stages: the values file at once, and the outputs after the next frame. If the engine
- * is not loaded, it does nothing and returns false.
+ * Shows an edit as pending, and settles it after the next frame. If the engine is not loaded, it does nothing
+ * and returns false.
  */
 export function showValuesEarlyIfPossible(config: Config, history: UndoHistory): boolean {
   const state = getWizardState()
+  const engine = getActiveEngine()
   if (!engine || !state.areOutputsReady) return false
   const view = engine.deriveWithLastFindings(state.view, config, engine.chart)
   const settledState = getSettledState(state)
@@ -222,46 +190,31 @@ export function showValuesEarlyIfPossible(config: Config, history: UndoHistory):
   runAfterNextFrame(() => {
     const latestState = getWizardState()
     const isEditStillPending = latestState.stateBeforePendingEdit !== null && latestState.config === config
-    if (isEditStillPending) deriveAndShowView(latestState, latestState.catalog)
+    if (isEditStillPending) showConfig(config, latestState.catalog, latestState)
   })
   return true
 }
 
-/** Derives the view of a state again and shows it. The undo history and `viewBeforeEdit` stay as they are. */
-function deriveAndShowView(
-  { config, undoStack, redoStack, viewBeforeEdit }: WizardState,
-  catalog: Catalog,
-): void {
-  showConfig(config, catalog, { undoStack, redoStack, viewBeforeEdit })
-}
-
-/** Makes a loaded chart the current one, and returns its catalog. */
+/** Activates a loaded engine, and returns the catalog of its chart. */
 type SwitchToChart = () => Catalog
 
 /**
- * Loads the chart of a config and the chart of its running release. Returns null if there is nothing to load.
- * Loading changes nothing yet, because the user may choose another version in the meantime. To switch to the
- * loaded chart, call the function that the promise yields.
+ * Loads an engine with the charts that a config needs: its own chart, and that of its running release.
+ * Returns null if there is nothing to load.
+ *
+ * The promise yields a function that activates the new engine. The caller decides whether to call that
+ * function, because the user may have chosen another version in the meantime.
  */
 export function loadConfigCharts(config: Config): Promise<SwitchToChart> | null {
   const isCurrentChart = config.chart === getWizardState().catalog.minor
   if (isCurrentChart && !mustLoadRunningChart(config)) return null
-  return loadEngine(config).then((loadedEngine) => {
+  return loadEngine(config).then((engine) => {
     const switchToChart: SwitchToChart = () => {
-      engine = loadedEngine
-      return loadedEngine.chart.catalog
+      activateEngine(engine)
+      return engine.chart.catalog
     }
     return switchToChart
   })
-}
-
-/** Checks whether the running release has another chart than the config, and the engine lacks that chart. */
-function mustLoadRunningChart(config: Config): boolean {
-  const runningMinor = config.cluster.previous?.chart ?? config.chart
-  if (runningMinor === config.chart) return false
-  // No engine is loaded yet. The first one will be loaded together with the running chart.
-  if (!engine) return false
-  return engine.chart.runningChart?.catalog.minor !== runningMinor
 }
 
 /** The promise of the last call of `loadRulesAndTemplates`. It stays rejected if loading failed. */
@@ -272,43 +225,47 @@ export let whenRulesLoaded = Promise.resolve()
  * Call it once the form is visible.
  */
 export function loadRulesAndTemplates(): Promise<void> {
-  whenRulesLoaded = holdExportsDuringLoad(loadAndDerive())
+  // The buttons Copy, Download and Share wait until the outputs are there.
+  whenRulesLoaded = holdExportsDuringLoad(startEngine())
   return whenRulesLoaded
 }
 
 /**
+ * Loads and activates the engine, and shows its first outputs.
+ *
  * The user can change the config during each `await`. If the user selects another chart version, this
  * function gives up, because that change loads its own engine and derives its own view.
  */
-async function loadAndDerive(): Promise<void> {
+async function startEngine(): Promise<void> {
   // 1. Load the engine. The browser compiles each rule on its first call, so the first engine is warmed up in
   //    short tasks.
-  const loadedEngine = await loadEngine(getWizardState().config)
-  const isFirstEngine = engine === null
-  if (isFirstEngine)
-    await runTimeSliced(loadedEngine.warmUpDerive(getWizardState().config, loadedEngine.chart))
+  const engine = await loadEngine(getWizardState().config)
+  const isFirstEngine = getActiveEngine() === null
+  if (isFirstEngine) await runTimeSliced(engine.warmUpDerive(getWizardState().config, engine.chart))
 
   // 2. Derive the view with the engine.
   const { config, catalog } = getWizardState()
-  if (!isChartOfConfig(loadedEngine.chart, config)) return
-  engine = loadedEngine
+  if (!isChartOfConfig(engine.chart, config)) return
+  activateEngine(engine)
   const view = deriveConfigView(config, catalog)
   await yieldToEventLoop()
 
   // 3. Show the view, in a task of its own.
   const latestState = getWizardState()
-  if (!isChartOfConfig(loadedEngine.chart, latestState.config)) return
+  if (!isChartOfConfig(engine.chart, latestState.config)) return
   const isViewUpToDate = latestState.config === config
   if (isViewUpToDate) {
     wizardStore.setState({ ...latestState, view, areOutputsReady: true }, true)
   } else if (!latestState.areOutputsReady) {
     // The user has edited the config, and that edit has not derived the outputs.
-    deriveAndShowView(latestState, catalog)
+    showConfig(latestState.config, catalog, latestState)
   }
 }
 
-/** Derives the view again, because an input other than the config has changed. */
-function updateViewFromScratch(): void {
+/**
+ * Computes the outputs of the unchanged config again, because another input has changed, such as the team.
+ */
+function recomputeOutputs(): void {
   const state = getWizardState()
   const matchingEngine = findMatchingEngine(state.config)
   if (!matchingEngine || !state.areOutputsReady) return
@@ -324,4 +281,4 @@ function updateViewFromScratch(): void {
 
 // A chart package that the user has uploaded is rendered in a worker, so its manifests arrive after the view
 // was derived.
-setPackageRenderedHandler(updateViewFromScratch)
+setPackageRenderedHandler(recomputeOutputs)

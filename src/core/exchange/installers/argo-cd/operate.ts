@@ -21,14 +21,16 @@ import { buildArgoPruneSteps } from './prune.ts'
 // The steps that upgrade, pause, resume and remove a release which Argo CD manages. The `InstallerDetails` of
 // such a release describe its Application.
 //
-// To "pause" Argo CD means to turn off its automatic syncs. There are two occasions, with different
-// instructions:
-// - A long pause lasts for a whole upgrade plan, so that Argo CD does not deploy each commit at once. The
-//   user removes the automatic syncs in Git too.
-// - A short pause surrounds manual commands that Argo CD would undo, such as `kubectl scale`.
+// To "pause" Argo CD means to turn off its automatic syncs. An upgrade plan pauses Argo CD from start to end,
+// so that Argo CD does not deploy each commit at once. Other instructions pause Argo CD only around manual
+// commands that it would undo, such as `kubectl scale`.
 //
 // An Application may have an owner, such as an ApplicationSet or a parent Application. The owner resets
-// manual changes to the Application, so the steps then ask the user to edit the owner's files.
+// manual changes to the Application, so the user must pause the Application in the owner's files:
+// - In an ApplicationSet, the user adds the Application to the list `spec.ignoreApplicationDifferences`.
+// - With any other owner, the user removes `spec.syncPolicy.automated` from the Application in Git.
+
+const hasOwner = (application: InstallerDetails): boolean => application.owners !== undefined
 
 /**
  * Checks whether we know that the user's file defines the whole Application. Only then do we print
@@ -43,19 +45,17 @@ export const argoOperations: InstallerOperations = {
   describeRenaming: () =>
     t`Argo CD treats this as another installation. If it prunes or deletes the old one, all workloads are deleted.`,
   getUpgradeTitle: () => t`Commit the new Application, then sync it`,
-  // The long pause. An upgrade plan turns off whatever an installer does by itself. For other installers,
-  // that is an automatic rollback. For Argo CD, it is the automatic sync.
+  // The pause during an upgrade plan.
   automaticRollbackOrSync: {
     setting: 'spec.syncPolicy.automated',
-    buildTurnOffStep: buildTurnOffAutoSyncStep,
-    buildTurnOnStep: buildRestoreAutoSyncStep,
+    buildTurnOffStep: buildPauseForPlanStep,
+    buildTurnOnStep: buildUndoPauseInGitStep,
     buildVerifyOffStep: buildArgoPauseCheckStep,
-    // With this setting off, Argo CD does nothing by itself, so it counts as paused.
     turningOffPausesInstaller: true,
   },
   apply: buildApplySteps,
   prune: buildArgoPruneSteps,
-  // The short pause.
+  // The pause around manual commands.
   pauseAndResume: {
     pause: (application) => buildArgoPauseStep(application, t`Pause Argo CD, or it undoes the next steps`),
     resume: buildResumeAfterManualCommandsStep,
@@ -63,8 +63,9 @@ export const argoOperations: InstallerOperations = {
   remove: ({ installer }) => [buildRemoveStep(installer)],
 }
 
-function buildTurnOffAutoSyncStep(application: InstallerDetails): InstallerStep {
-  // For an Application with an owner, the step has a text about the owner's files instead.
+function buildPauseForPlanStep(application: InstallerDetails): InstallerStep {
+  // `buildArgoPauseStep` has its own texts for an Application with an owner. We only supply the text for an
+  // Application without one.
   const textWithoutOwner = t`Argo CD would apply each commit at once, and undo manual steps. Remove spec.syncPolicy.automated from the Application, in Git and in your copy, then run:`
   const step = buildArgoPauseStep(application, textWithoutOwner)
   // "The way back" is the part of an upgrade plan that returns to the old version.
@@ -77,14 +78,18 @@ function ensureFinalColon(text: string): string {
   return text.endsWith(':') ? text : `${text}:`
 }
 
-function buildRestoreAutoSyncStep(application: InstallerDetails): InstallerStep {
+/** Builds the step that ends any pause for which the user has edited files in Git. */
+function buildUndoPauseInGitStep(application: InstallerDetails): InstallerStep {
   const text = findOwningApplicationSet(application)
     ? t`If you added an entry to spec.ignoreApplicationDifferences, remove it from all copies of the file, and commit that.`
     : t`If you removed spec.syncPolicy.automated, put it back, and commit that.`
   return buildUpdateStep(application, text)
 }
 
-/** Builds the steps that deploy a change. If Argo CD is paused, they also end the pause. */
+/**
+ * Builds the steps that deploy a change. `isPaused` says that an earlier step has paused Argo CD. These steps
+ * then also end the pause.
+ */
 function buildApplySteps(change: {
   readonly installer: InstallerDetails
   readonly isPaused: boolean
@@ -96,8 +101,7 @@ function buildApplySteps(change: {
     buildSyncCommand(application),
   )
   // With an owner, the pause is set in the owner's files, so ending it takes a step of its own.
-  const hasOwner = application.owners !== undefined
-  if (hasOwner) return isPaused ? [step, buildRestoreAutoSyncStep(application)] : [step]
+  if (hasOwner(application)) return isPaused ? [step, buildUndoPauseInGitStep(application)] : [step]
 
   // Without an owner, updating the Application from its file ends the pause by itself.
   const notes: string[] = []
@@ -110,12 +114,11 @@ function buildApplySteps(change: {
 }
 
 /**
- * Builds the step that ends a short pause. It does not sync, because that would also deploy a commit that has
- * been waiting, such as an upgrade.
+ * Builds the step that ends the pause around manual commands. It does not sync, because that would also
+ * deploy a commit that has been waiting, such as an upgrade.
  */
 function buildResumeAfterManualCommandsStep(application: InstallerDetails): InstallerStep {
-  const hasOwner = application.owners !== undefined
-  if (hasOwner) return buildRestoreAutoSyncStep(application)
+  if (hasOwner(application)) return buildUndoPauseInGitStep(application)
   const text = t`Restore the sync policy from your file, which must have the running version and values.`
   return {
     ...buildUpdateStep(application, text),
@@ -155,6 +158,7 @@ function buildUpdateStep(
   syncCommand?: PrintedCommand,
 ): InstallerStep {
   const title = syncCommand ? t`Update the Application, and sync it` : t`Update the Application`
+  // An ApplicationSet must be refreshed before it passes the change on to its Application.
   const applicationSet = findOwningApplicationSet(application)
   const refreshCommands = applicationSet ? buildRefreshApplicationSetCommands(applicationSet) : []
   const followUpCommands = syncCommand ? [...refreshCommands, syncCommand] : refreshCommands
