@@ -35,9 +35,15 @@ interface ValuesRequest {
    * Ignores a chart version that is stated in the header, which is the comment at the top of a values file.
    */
   readonly ignoresHeaderVersion: boolean
-  /** If this is set, it is used instead of importing `files`. */
+
+  // `lint` can scan a whole folder for releases. For a release that it has found, one of these two is set:
+
+  /** The scan has merged the values from several files. Its result is used instead of importing `files`. */
   readonly finishedImport: ImportedRelease | undefined
-  /** If this is set, its name, namespace, chart version and installer replace those that `files` state. */
+  /**
+   * The values are imported from `files`. The name, namespace, chart version and installer are taken from
+   * this result of the scan, which may have found them in another file, such as a script.
+   */
   readonly identityFromFolder: ImportedRelease | undefined
 }
 
@@ -46,7 +52,7 @@ interface SplitFiles {
   readonly vclusterFiles: readonly NamedText[]
   /** The merged wrapper values of all files. Empty without a wrapper chart. */
   readonly wrapperValues: JsonObject
-  /** Puts a new text for the vCluster part back into the first file. */
+  /** Returns the whole text of the first file, with its vCluster part replaced by a new text. */
   readonly insertIntoWrapperValues: (vclusterText: string) => string
 }
 
@@ -62,22 +68,27 @@ export async function importValues(io: ReadingIo, request: ValuesRequest): Promi
   const splitFiles = await splitOffWrapperValues(request.files, request.vclusterPath)
 
   // 2. Import the vCluster parts.
-  const importResult = request.finishedImport ?? (await importFiles(io, splitFiles.vclusterFiles, request))
-  if (!importResult.ok) return { ...splitFiles, importResult, referencedFiles: [] }
-  let release = request.ignoresHeaderVersion ? dropHeaderVersion(importResult) : importResult
+  const firstResult = request.finishedImport ?? (await importFiles(io, splitFiles.vclusterFiles, request))
+  if (!firstResult.ok) return { ...splitFiles, importResult: firstResult, referencedFiles: [] }
+  let imported = request.ignoresHeaderVersion ? dropHeaderVersion(firstResult) : firstResult
 
   // 3. If a value comes from a ConfigMap, for example, let its position point into the file of that
   //    ConfigMap.
-  const referencedFiles = [...listSourceFiles(release.usedObjects, request.valuesSources)]
-  release = await locateValuesAlsoInReferencedFiles(release, referencedFiles)
+  const referencedFiles = [...listSourceFiles(imported.usedObjects, request.valuesSources)]
+  imported = await locateValuesAlsoInReferencedFiles(imported, referencedFiles)
 
   // 4. Apply options such as `--set`. They can change both vCluster's values and the wrapper values.
-  const { imported, wrapperValues } = await applyHelmSetOptions(io, request.setOptions, {
-    imported: release,
+  const withOptions = await applyHelmSetOptions(io, request.setOptions, {
+    imported,
     vclusterPath: request.vclusterPath ?? [],
     wrapperValues: splitFiles.wrapperValues,
   })
-  return { ...splitFiles, wrapperValues, importResult: imported, referencedFiles }
+  return {
+    ...splitFiles,
+    wrapperValues: withOptions.wrapperValues,
+    importResult: withOptions.imported,
+    referencedFiles,
+  }
 }
 
 async function splitOffWrapperValues(
@@ -108,6 +119,7 @@ async function importFiles(
   const importResult = await importFilesAsRelease(filesToImport, importOptions)
   if (!importResult.ok || !identityFromFolder) return importResult
 
-  const { release: nameAndNamespace, exactChartVersion, declaredChart, installer } = identityFromFolder
-  return { ...importResult, release: nameAndNamespace, exactChartVersion, declaredChart, installer }
+  // `release` holds the name and the namespace.
+  const { release, exactChartVersion, declaredChart, installer } = identityFromFolder
+  return { ...importResult, release, exactChartVersion, declaredChart, installer }
 }

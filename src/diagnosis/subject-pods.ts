@@ -8,17 +8,21 @@ import type { SubjectOfLine } from './evidence/subject.ts'
 // is to the virtual cluster, such as `control-plane`, `etcd` or `workload`. Its name comes from pasted text,
 // so `keepIfValidWord` drops a name that is not safe in a command.
 //
-// In the examples, the release is called `team-a`. A pod of a StatefulSet ends with a number (`team-a-0`). A
-// pod of a Deployment ends with a hash and five random characters (`team-a-5d9c6b7f4d-x2k4q`).
+// In the examples, the release is called `team-a`. Its objects have names like these:
+// - `team-a-0` and `team-a-etcd-0` are pods of a StatefulSet. They end with a number.
+// - `team-a-5d9c6b7f4d-x2k4q` is a pod of a Deployment. It ends with a hash and five random characters.
+// - `data-team-a-0` is the volume claim of the pod `team-a-0`.
 
 function isControlPlaneOrEtcd({ role }: SubjectOfLine): boolean {
   return role === 'control-plane' || role === 'etcd'
 }
 
-/** Matches the end of any pod's name: a number, or five random characters, which never include a vowel. */
-const podNameEndPattern = /-\d{1,5}$|-[b-df-hj-np-tv-z\d]{5}$/
+const endsWithNumber = (name: string): boolean => /-\d{1,5}$/.test(name)
+/** The five random characters that Kubernetes generates never include a vowel. */
+const endsWithRandomCharacters = (name: string): boolean => /-[b-df-hj-np-tv-z\d]{5}$/.test(name)
+const endsLikePod = (name: string): boolean => endsWithNumber(name) || endsWithRandomCharacters(name)
 
-/** Matches the name of a StatefulSet's volume claim, such as `data-team-a-0`. */
+/** Matches the name of a volume claim of any release, such as `data-team-a-0`. */
 const claimNamePattern = /^data-.*-\d+$/
 
 /** Returns the name of the subject if it is a pod that a command can name. Otherwise, returns undefined. */
@@ -29,9 +33,11 @@ export function findSubjectPodName(subject: SubjectOfLine, releaseName: string):
   if (name === releaseName || isVolumeClaim) return undefined
   if (isControlPlaneOrEtcd(subject)) {
     // The role also covers other objects of the release, such as the ReplicaSet `team-a-5d9c6b7f4d`.
-    if (!fitsPodNamingOfRelease(name, releaseName)) return undefined
-    // An event can be about a pod that is gone, so we need a name that the replacement pod has too.
-    if (kind === 'event' && !isNameCertainlyReused(name)) return undefined
+    if (!mayBePodName(name, releaseName)) return undefined
+    // An event can be about a pod that is gone. Only in a StatefulSet does its replacement get the same name.
+    // A number of five digits proves no StatefulSet, because it could be five random characters.
+    const isSurelyInStatefulSet = endsWithNumber(name) && !endsWithRandomCharacters(name)
+    if (kind === 'event' && !isSurelyInStatefulSet) return undefined
   }
   return isLikelyPod(subject) ? keepIfValidWord('name', name) : undefined
 }
@@ -39,31 +45,19 @@ export function findSubjectPodName(subject: SubjectOfLine, releaseName: string):
 /** Kubernetes cuts generated names to this length. */
 const maxNameLength = 63
 
-/** Matches the `-0` of `team-a-0`, or the `-etcd-0` of `team-a-etcd-0`. */
-const statefulSetSuffixPattern = /^(?:-etcd)?-\d{1,5}$/
-/**
- * Matches the `-5d9c6b7f4d-x2k4q` of `team-a-5d9c6b7f4d-x2k4q`. The first hyphen is optional, for a pod whose
- * name only happens to start like the release, such as `team-api-x2k4q`.
- */
-const deploymentSuffixPattern = /^-?\w+-\w{5}$/
-
-/** Checks whether the release name is followed by the suffix of a pod. A name that we cannot judge passes. */
-function fitsPodNamingOfRelease(name: string, releaseName: string): boolean {
+/** Judges a name by what follows the release name. A name that we cannot judge in that way passes. */
+function mayBePodName(name: string, releaseName: string): boolean {
   const canBeJudged = name.length < maxNameLength && name.startsWith(releaseName)
   if (!canBeJudged) return true
+
   const suffix = name.slice(releaseName.length)
-  return statefulSetSuffixPattern.test(suffix) || deploymentSuffixPattern.test(suffix)
-}
-
-/**
- * Matches a final number of up to four digits. Five digits could be the random characters of a Deployment's
- * pod.
- */
-const certainPodNumberPattern = /-\d{1,4}$/
-
-/** Checks whether the replacement of a pod will have the same name, which is so in a StatefulSet. */
-function isNameCertainlyReused(podName: string): boolean {
-  return certainPodNumberPattern.test(podName)
+  // `team-a-0` or `team-a-etcd-0`
+  const isStatefulSetPod = /^(?:-etcd)?-\d{1,5}$/.test(suffix)
+  // `team-a-5d9c6b7f4d-x2k4q`
+  const isDeploymentPod = /^-\w+-\w{5}$/.test(suffix)
+  // `team-api-x2k4q` is a pod too, although it starts with the release name only by chance.
+  const isPodWithLongerName = /^\w+-\w{5}$/.test(suffix)
+  return isStatefulSetPod || isDeploymentPod || isPodWithLongerName
 }
 
 /** Judges by the kind of the subject, or by its name if the line does not state the kind. */
@@ -72,14 +66,13 @@ function isLikelyPod({ name = '', kind, role }: SubjectOfLine): boolean {
   // The kind `event` says only that the line is a Kubernetes event, and not what the event is about.
   const isKindUnknown = kind === '' || kind === 'event'
   if (!isKindUnknown) return false
-  // We do not know how objects outside vCluster are named, so each of them is taken for a pod.
+  // We assume a pod unless the name speaks against that. Outside vCluster, a pod can have any name.
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return true
   // vCluster syncs a tenant's pod to the host cluster under a name such as `web-x-default-x-team-a`.
-  return syncedNamePattern.test(name) || podNameEndPattern.test(name)
+  return syncedNamePattern.test(name) || endsLikePod(name)
 }
 
-/** The volume claim of the pod `team-a-1` is called `data-team-a-1`. */
 const claimPrefix = 'data-'
 
 /**
@@ -96,6 +89,6 @@ export function findControlPlaneOrEtcdPod(subject: SubjectOfLine, releaseName: s
   const podName = isClaimOfRelease ? name.slice(claimPrefix.length) : name
   // The StatefulSets themselves are no pods, even if the release is called `pr-412`.
   const isStatefulSet = podName === releaseName || podName === `${releaseName}-etcd`
-  if (isStatefulSet || !podNameEndPattern.test(podName)) return firstPod
+  if (isStatefulSet || !endsLikePod(podName)) return firstPod
   return keepIfValidWord('name', podName) ?? firstPod
 }

@@ -79,8 +79,8 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
     enteredDetails,
     isPrefilled: prefilledFields !== null,
     hasNameAndNamespace: Boolean(releaseName && releaseNamespace),
-    // Only a running release needs the version, and `handleSubmit` checks it for that case. A new virtual
-    // cluster can be opened without a version.
+    // This applies to both ways of opening the text, so it ignores the version. Only a running release needs
+    // a version, and opening one goes through `handleSubmit`, which validates all fields.
     canOpen: !errors.name && !errors.namespace && isParsedForEnteredVersion,
   }
 }
@@ -99,28 +99,35 @@ function useReparseForMinor(parsedImport: ParsedImport, enteredMinor: string | u
 }
 
 /**
+ * Checks whether the text itself fixes the exact chart version, as a HelmRelease does. A range does not
+ * count, and neither does a version in a comment. The form does not ask for a version that is fixed.
+ */
+function hasReliableVersion(imported: ImportedRelease): boolean {
+  const minorOfExactVersion = findStatedMinor(imported)
+  return Boolean(minorOfExactVersion)
+}
+
+/**
  * Returns the fields with which the form starts, or null if there are none. A values file that was downloaded
  * from this wizard describes its release in comments. Comments may be outdated, so the user must confirm them
  * in the form.
  */
 function readFieldsFromComments(imported: ImportedRelease) {
-  // A version outside of comments wins over all comments.
   if (hasReliableVersion(imported)) return null
-  // The import may already have read the comment at the top of the file. It then stores the comment's version
-  // in `exactChartVersion`, and only the version is prefilled.
-  const hasImportReadComment = imported.declaredChart?.isFromHeader
-  if (hasImportReadComment) return { version: imported.exactChartVersion ?? '' }
-  // Otherwise, the version and the names are read here. For example, older versions of the wizard wrote their
-  // comments in a format that the import does not read.
+  // If the import has already read the comments, only their version is left to confirm.
+  const versionFromComments = findImportedCommentVersion(imported)
+  if (versionFromComments !== null) return { version: versionFromComments }
+  // The import does not read all comments, such as those of older versions of the wizard.
   return parseDownloadComments(imported.valuesFileText ?? '')
 }
 
 /**
- * Checks whether the text states an exact chart version outside of comments, as a HelmRelease does. The form
- * then does not ask for the version.
+ * Returns the chart version that the import took from the "header", which is the comment at the top of a
+ * downloaded file. Returns null if the import took no version from there, and an empty text if that version
+ * is not exact.
  */
-function hasReliableVersion(imported: ImportedRelease): boolean {
-  return Boolean(findStatedMinor(imported))
+function findImportedCommentVersion({ declaredChart, exactChartVersion }: ImportedRelease): string | null {
+  return declaredChart?.isFromHeader ? (exactChartVersion ?? '') : null
 }
 
 function createFormSchema(imported: ImportedRelease) {

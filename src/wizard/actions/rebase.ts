@@ -1,4 +1,4 @@
-import { getAtPath, type Path, toSetOrUnsetEdit, type Config } from '../../core/index.ts'
+import { getAtPath, type Path, type Config } from '../../core/index.ts'
 import { affectsQuestions, questions } from '../questions/index.ts'
 import type { QuestionDisplay } from '../questions/question.ts'
 import { listNewerSavedAnswers, listSavedAnswers } from './saved-answers.ts'
@@ -20,6 +20,45 @@ import { changeAnswer, prepareAnswerChange, updateSavedAnswers } from './change-
 /** A question, with the check of whether it applies to a config (`isAsked`), if it has one. */
 type RebasableQuestion = Question & Partial<Pick<QuestionDisplay, 'isAsked'>>
 
+// Two kinds of question can be rebased: some of the wizard's own questions, and a boolean setting that is
+// wrapped as a question.
+
+/**
+ * Checks whether the answers to a question depend on other settings, or write a setting that a question
+ * depends on.
+ */
+function isLinkedToOtherQuestions({
+  dependsOnPaths,
+  paths: writtenPaths,
+}: (typeof questions)[number]): boolean {
+  return dependsOnPaths !== undefined || writtenPaths.some(affectsQuestions)
+}
+
+const rebasableQuestions: readonly RebasableQuestion[] = questions
+  .filter(isLinkedToOtherQuestions)
+  // Some questions delegate: they pass their answers on to a target question. The saved answers then belong
+  // to the target question, so that is the one to rebase.
+  .map((question) => question.delegation?.targetQuestion ?? question)
+
+/** A wrapped setting has an ID such as `setting/sync.toHost.ingresses.enabled`. */
+const settingIdPrefix = 'setting/'
+
+/** Wraps the boolean setting at `path` as a question with the answers `true` and `false`. */
+export function buildSettingQuestion(path: Path): Question {
+  return {
+    id: settingIdPrefix + path.join('.'),
+    read: ({ view }) => String(getAtPath(view.effectiveValues, path) === true),
+    applyAnswer: (formState, answer) =>
+      applyEditsToConfig(formState, [{ op: 'set', path, value: answer === 'true' }]),
+  }
+}
+
+function findRebasableQuestion(id: string): RebasableQuestion | undefined {
+  if (!id.startsWith(settingIdPrefix)) return rebasableQuestions.find((question) => question.id === id)
+  const dottedPath = id.slice(settingIdPrefix.length)
+  return buildSettingQuestion(dottedPath.split('.'))
+}
+
 /** One step of a rebase: give this answer to this question. */
 interface AnswerStep {
   readonly question: RebasableQuestion
@@ -36,19 +75,24 @@ export function changeAnswerWithRebase(
   answer: string,
   environment: ActionEnvironment,
 ): Config {
+  // 1. Find the later answers. Without any, this is an ordinary change.
   const takeBackStep = { question, answer }
   const undoSteps = listUndoSteps(config, takeBackStep)
-  // Updating the saved answers is too slow for every step of a rebase, so it is done once at the end.
-  const environmentForSteps = { ...environment, skipsSavedAnswerRefresh: true } as const
-  const rebasedConfig = rebase(config, takeBackStep, undoSteps, environmentForSteps)
+  if (undoSteps.length === 0) return changeAnswer(config, question, answer, environment)
+
+  // 2. Note the change that the user asks for, from the old answer to the new one. It is null if they are the
+  //    same.
+  const requestedChange = prepareAnswerChange(config, question, answer, environment)
+  if (requestedChange === null) return config
+
+  // 3. Rebase. A change of an answer normally also refreshes the other saved answers, which is too slow for
+  //    every step of a rebase.
+  const fastEnvironment = { ...environment, skipsSavedAnswerRefresh: true } as const
+  const rebasedConfig = rebase(config, takeBackStep, undoSteps, fastEnvironment)
   if (rebasedConfig === null) return changeAnswer(config, question, answer, environment)
 
-  // Now the saved answers are updated. The history must look as if the user had made only this one change, so
-  // we describe the change from the original config.
-  const answerChange = prepareAnswerChange(config, question, answer, environment)
-  // There is no change to describe if the original config has this answer already.
-  if (answerChange === null) return config
-  return updateSavedAnswers(rebasedConfig, answerChange)
+  // 4. Update the saved answers once, as if the requested change had been the only step.
+  return updateSavedAnswers(rebasedConfig, requestedChange)
 }
 
 /**
@@ -151,37 +195,4 @@ function canRunStep(
   if (!requiredCharts.every(isLoaded)) return false
   // A question without `isAsked` always applies.
   return question.isAsked?.(buildFormState(config, environment)) ?? true
-}
-
-// Two kinds of question can be rebased: some of the wizard's own questions, and a boolean setting that is
-// wrapped as a question.
-
-/**
- * The wizard's questions that depend on other settings, or that write settings on which other questions
- * depend.
- */
-const rebasableQuestions: readonly RebasableQuestion[] = questions
-  .filter(({ dependsOnPaths, paths }) => dependsOnPaths !== undefined || paths.some(affectsQuestions))
-  // A question with a `delegation` saves no answers itself. It passes them to a target question, so we rebase
-  // that target. For example, the distribution `k3s` is saved as the answer `k3s@0.32` of the version
-  // question.
-  .map((question) => question.delegation?.targetQuestion ?? question)
-
-/** A wrapped setting has an ID such as `setting/sync.toHost.ingresses.enabled`. */
-const settingIdPrefix = 'setting/'
-
-/** Wraps the boolean setting at `path` as a question with the answers `true` and `false`. */
-export function buildSettingQuestion(path: Path): Question {
-  return {
-    id: settingIdPrefix + path.join('.'),
-    read: ({ view }) => String(getAtPath(view.effectiveValues, path) === true),
-    applyAnswer: (formState, answer) =>
-      applyEditsToConfig(formState, [toSetOrUnsetEdit({ path, after: answer === 'true' })]),
-  }
-}
-
-function findRebasableQuestion(id: string): RebasableQuestion | undefined {
-  if (!id.startsWith(settingIdPrefix)) return rebasableQuestions.find((question) => question.id === id)
-  const dottedPath = id.slice(settingIdPrefix.length)
-  return buildSettingQuestion(dottedPath.split('.'))
 }

@@ -16,18 +16,18 @@ import {
 
 // Hooks that connect a control, such as a text input, to the form of the page and to its value in the config.
 //
-// The "input" of a field is what the user has typed, or null if they have typed nothing. The form holds the
-// input, and valid input is also written to the config. Invalid input stays in the form even after the
-// control has left the screen. To "discard" input means that the control shows the value from the config
-// again.
+// The "content" of a control is what it shows, such as a text or rows of cells. It has two possible sources:
+// - The "input" is what the user has typed, or null if they have typed nothing. The form holds the input, and
+//   valid input is also written to the config. Invalid input stays in the form even after the control has
+//   left the screen.
+// - Without input, the control shows the field's "value" in the config. To "discard" input means to go back
+//   to that value.
 //
 // One field can have two controls, such as a YAML box and a table. The box holds a string, and the table
 // holds an array. So input fits a control only if it has the same `typeof` as the content of that control.
 
-/**
- * What a control needs to show and edit a field. `Content` is what it holds, such as a text or rows of cells.
- */
-interface FieldControl<Content> {
+/** What a control needs to show and edit a field. */
+interface FieldBinding<Content> {
   /** What the user has typed or, if there is nothing, the value from the config. */
   readonly content: Content
   readonly isShowingConfigValue: boolean
@@ -44,19 +44,20 @@ interface FieldControl<Content> {
 export function useField<Content, Value extends Json | undefined>(
   field: FormField<Content, Value>,
   toContent: (value: Json | undefined) => Content,
-): FieldControl<Content> {
+): FieldBinding<Content> {
   const { name, schema, read } = field
-  const { field: controller, fieldState } = useController({
+  const { field: formEntry, fieldState } = useController({
     control: pageForm.control,
     name,
     // Null means that nothing is typed, so the control shows the value from the config.
     defaultValue: null,
     rules: buildValidationRules(schema),
   })
+  const input = formEntry.value
   const configValue = useDeepEqualSelector(read)
   const configContent = useMemo(() => toContent(configValue), [toContent, configValue])
   const contentTypeName = typeof configContent
-  const hasUserInput = controller.value !== null && typeof controller.value === contentTypeName
+  const hasUserInput = input !== null && typeof input === contentTypeName
   useEffect(() => {
     handleMount(name, contentTypeName)
     return () => handleUnmount(name)
@@ -65,11 +66,11 @@ export function useField<Content, Value extends Json | undefined>(
   const { isTouched: wasLeft, error } = fieldState
   const shouldShowError = hasUserInput && wasLeft
   return {
-    content: hasUserInput ? (controller.value as Content) : configContent,
+    content: hasUserInput ? (input as Content) : configContent,
     isShowingConfigValue: !hasUserInput,
     error: shouldShowError ? (error?.message ?? null) : null,
     onChange: (content) => {
-      controller.onChange(content)
+      formEntry.onChange(content)
       writeInputToConfig(field, content)
     },
     // An error message moves the content below it, so it must not appear in the middle of a click.
@@ -81,25 +82,29 @@ export function useField<Content, Value extends Json | undefined>(
  * `useField` for one line of text. When the user leaves a valid field, it shows the value as the config
  * stores it.
  */
-export function useTextField<Value extends Json>(field: FormField<string, Value>): FieldControl<string> {
-  const control = useField(field, toText)
+export function useTextField<Value extends Json>(field: FormField<string, Value>): FieldBinding<string> {
+  const binding = useField(field, toText)
   const onBlur = (): void => {
-    const isInputValid = field.schema.safeParse(control.content).success
+    const isInputValid = field.schema.safeParse(binding.content).success
     // Changes to the config wait in a queue of actions. Valid input has arrived once that queue is empty.
     const isInputInConfig = isInputValid && !hasPendingActions()
     if (isInputInConfig) discardInput(field.name)
-    else control.onBlur()
+    else binding.onBlur()
   }
-  return { ...control, onBlur }
+  return { ...binding, onBlur }
 }
 
 /** Registers a control that appears on screen, and checks any input that is left from earlier. */
 function handleMount(name: string, contentTypeName: string): void {
   mountedFieldNames.add(name)
-  // Without input, there is nothing to discard, so the result of this test does not matter.
-  const doesInputFitControl = typeof pageForm.getValues(name) === contentTypeName
-  if (!doesInputFitControl) discardInput(name)
-  else if (pageForm.getFieldState(name).invalid) void discardInputIfNowValid(name)
+  const leftoverInput = pageForm.getValues(name)
+  if (typeof leftoverInput !== contentTypeName) {
+    // If there is input, it comes from the other control of the field. This control cannot show it.
+    discardInput(name)
+    return
+  }
+  const wasInputRejected = pageForm.getFieldState(name).invalid
+  if (wasInputRejected) void discardInputIfNowValid(name)
 }
 
 /**
@@ -114,13 +119,13 @@ async function discardInputIfNowValid(name: string): Promise<void> {
   if (isValid) discardInput(name)
 }
 
+/** Unregisters a control that leaves the screen, and deals with its input. */
 function handleUnmount(name: string): void {
   mountedFieldNames.delete(name)
-  // The field is no longer in `mountedFieldNames`, so this call discards its valid input. The config has that
-  // value already.
+  // Valid input is already in the config, so it counts as outdated once its field is off screen.
   discardOutdatedInputs()
   // Invalid input stays. Revealing its error adds it to the page's list of errors, which reminds the user of
-  // it.
+  // it. For a field without invalid input, this call does nothing.
   revealInputError(name)
 }
 

@@ -1,9 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
-import { listEgressDestinations, listRequiredNoProxyEntries } from '../../../cluster/topology/destinations.ts'
-import { isExemptFromProxy, isLoopback, couldEntryMatchHostApi } from '../../../cluster/topology/no-proxy.ts'
+import { listRequiredNoProxyEntries } from '../../../cluster/topology/destinations.ts'
+import { isLoopback } from '../../../cluster/topology/no-proxy.ts'
 import {
   type EnvVariable,
-  listControlPlaneEnvVariables,
   splitCommaSeparatedList,
   findProxyVariable,
 } from '../../../cluster/topology/env-variables.ts'
@@ -11,28 +10,15 @@ import { extractUncheckedHost } from '../../../text/formats/host-name.ts'
 import type { JsonArray, JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { splitVariableReferences } from './variable-references.ts'
+import { expandVariables } from './expand-variables.ts'
+import { findProxiedConnections, getReleaseForNewEntries } from './proxied-connections.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
-import type { Edit, Release } from '../../../config.ts'
+import type { Edit } from '../../../config.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
-import { isReleaseNameOnlyDefault } from '../../engine/fix-safety.ts'
 import type { Destination } from '../../../cluster/topology/network-endpoint.ts'
 
 // If the control plane has an HTTP proxy, its connections to etcd, to the API of the host cluster and to some
 // other destinations must bypass it. This rule checks that the variable NO_PROXY lists them.
-
-/** A connection that must be direct, but goes through a proxy. */
-interface ProxiedConnection {
-  readonly destination: Destination
-  readonly proxyVariable: EnvVariable
-  /** The entry that NO_PROXY needs for it. */
-  readonly missingEntry: string
-}
-
-/** The chart defines this variable before the user's variables, so they can refer to it. */
-const releaseNameVariable = 'VCLUSTER_NAME'
-
-const proxyVariableNamePattern = /^https?_proxy$/i
 
 // The examples of the rule use these settings and helpers.
 const httpsProxy = { name: 'HTTPS_PROXY', value: 'http://proxy.example.com:3128' }
@@ -99,7 +85,10 @@ export const noProxyIncompleteRule: Rule = {
   },
 }
 
+const proxyVariableNamePattern = /^https?_proxy$/i
+
 function checkNoProxy(context: RuleContext): readonly RawFinding[] {
+  // These are the environment variables of the control plane, with references such as `$(NAME)` replaced.
   const variables = expandVariables(context)
   const hasProxy = variables.some(({ name }) => proxyVariableNamePattern.test(name))
   const noProxy = findProxyVariable(variables, 'NO_PROXY')
@@ -126,123 +115,6 @@ function checkNoProxy(context: RuleContext): readonly RawFinding[] {
       fix: fix.safe(t`Add to NO_PROXY`, edit),
     },
   ]
-}
-
-/**
- * Returns the variables as the container gets them: Kubernetes replaces `$(NAME)` with an earlier variable,
- * and keeps other references. A value is null if we cannot know it.
- */
-function expandVariables({ values, release }: RuleContext): readonly EnvVariable[] {
-  const earlierValuesByName = new Map<string, string | null>([[releaseNameVariable, release.name]])
-  return listControlPlaneEnvVariables(values).map((variable) => {
-    const value = expandValue(variable.value, earlierValuesByName)
-    earlierValuesByName.set(variable.name, value)
-    return { ...variable, value }
-  })
-}
-
-/**
- * Kubernetes cannot start a container with a longer value. The limit also protects us from nested references
- * that double the text at each step.
- */
-const maxValueLength = 131_072
-
-/** Matches the start of a placeholder that another tool fills in, such as `${NAME}` or `{{ name }}`. */
-const placeholderStartPattern = /\$\{|\{\{/
-
-/** Replaces the references in one value. Returns null if a part of it is unknown, or if it gets too long. */
-function expandValue(
-  writtenValue: string | null,
-  valuesByName: ReadonlyMap<string, string | null>,
-): string | null {
-  if (writtenValue === null || placeholderStartPattern.test(writtenValue)) return null
-  let expandedValue = ''
-  for (const { literalText, referencedName } of splitVariableReferences(writtenValue)) {
-    const refersToEarlierVariable = referencedName !== undefined && valuesByName.has(referencedName)
-    const partText = refersToEarlierVariable ? valuesByName.get(referencedName) : literalText
-    const isPartUnknown = typeof partText !== 'string'
-    if (isPartUnknown) return null
-    expandedValue += partText
-    if (expandedValue.length > maxValueLength) return null
-  }
-  return expandedValue
-}
-
-function findProxiedConnections(
-  context: RuleContext,
-  variables: readonly EnvVariable[],
-  existingEntries: readonly string[],
-): readonly ProxiedConnection[] {
-  const connections: ProxiedConnection[] = []
-  for (const { destination, entry } of listDirectDestinations(context)) {
-    if (!lacksNoProxyEntry(context, destination, existingEntries)) continue
-    // The name is `HTTP_PROXY` or `HTTPS_PROXY`. It is null if the client for this destination never uses a
-    // proxy.
-    const { proxyVariable: variableName } = destination
-    if (variableName === null) continue
-    const proxyVariable = findProxyVariable(variables, variableName)
-    if (proxyVariable) connections.push({ destination, proxyVariable, missingEntry: entry })
-  }
-  return connections
-}
-
-/**
- * Lists the destinations that must bypass the proxy, each with the entry that a fix would add to NO_PROXY.
- */
-function listDirectDestinations(
-  context: RuleContext,
-): readonly { readonly destination: Destination; readonly entry: string }[] {
-  const { values, release } = context
-  const { platform } = context.cluster
-  // We list the destinations twice. The check needs the real hosts, such as `shop-etcd`. The fix may need
-  // `$(VCLUSTER_NAME)-etcd` instead, so its list is built with another release name.
-  const destinations = listEgressDestinations(values, { release, platform })
-  const destinationsForFix = listEgressDestinations(values, {
-    release: getReleaseForNewEntries(context),
-    platform,
-  })
-  return destinations.flatMap((destination, index) => {
-    // Both lists have the same order. Only a destination that must bypass the proxy has a `noProxyEntry`.
-    const entry = destinationsForFix[index]?.noProxyEntry ?? null
-    return entry === null ? [] : [{ destination, entry }]
-  })
-}
-
-/**
- * If the release name is only our default, the real name may differ. New entries then use `$(VCLUSTER_NAME)`.
- */
-function getReleaseForNewEntries(context: RuleContext): Release {
-  return isReleaseNameOnlyDefault(context)
-    ? { ...context.release, name: `$(${releaseNameVariable})` }
-    : context.release
-}
-
-/** These patterns match the entries of NO_PROXY for etcd, whatever the release is called. */
-const etcdEntryPatterns: Partial<Record<Destination['kind'], RegExp>> = {
-  // For example `shop-etcd`, `shop-etcd-headless` or `shop-etcd:2379`.
-  'deployed-etcd': /^[^.*]+-etcd(?:-headless)?(?::2379)?$/,
-  // For example `.shop-headless.team`.
-  'embedded-etcd': /-headless\.[^.]+$/,
-}
-
-/** Checks whether a destination that must be reached directly is missing from the entries of NO_PROXY. */
-function lacksNoProxyEntry(
-  context: RuleContext,
-  { kind, host, port }: Destination,
-  existingEntries: readonly string[],
-): boolean {
-  if (kind === 'host-api') {
-    // We do not know the address of that API, so any entry that could match it counts.
-    return !existingEntries.some((entry) => couldEntryMatchHostApi(entry, context.cluster.platform))
-  }
-  if (isExemptFromProxy(existingEntries, host, port)) return false
-  // For embedded etcd, the destination is the other members. A single member has nobody to connect to.
-  const isOnlyEtcdMember = kind === 'embedded-etcd' && context.topology.controlPlaneReplicas === 1
-  if (isOnlyEtcdMember) return false
-  // If the release name is only our default, an entry for any release name counts.
-  const anyReleasePattern = isReleaseNameOnlyDefault(context) ? etcdEntryPatterns[kind] : undefined
-  if (!anyReleasePattern) return true
-  return !existingEntries.some((entry) => anyReleasePattern.test(entry))
 }
 
 /** Appends entries to NO_PROXY as the user wrote it, so that its references remain. */
