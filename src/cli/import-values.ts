@@ -53,7 +53,7 @@ interface SplitFiles {
   /** The merged wrapper values of all files. Empty without a wrapper chart. */
   readonly wrapperValues: JsonObject
   /** Returns the whole text of the first file, with its vCluster part replaced by a new text. */
-  readonly insertIntoWrapperValues: (vclusterText: string) => string
+  readonly replaceInWholeFile: (vclusterText: string) => string
 }
 
 interface ImportedValues extends SplitFiles {
@@ -95,15 +95,14 @@ async function splitOffWrapperValues(
   files: readonly NamedText[],
   vclusterPath: Path | undefined,
 ): Promise<SplitFiles> {
-  if (!vclusterPath)
-    return { vclusterFiles: files, wrapperValues: {}, insertIntoWrapperValues: (text) => text }
+  if (!vclusterPath) return { vclusterFiles: files, wrapperValues: {}, replaceInWholeFile: (text) => text }
   // The code for the user's own charts is loaded on demand.
   const { extractVclusterSection } = await importPackageSupport()
   const parts = files.map((file) => ({ file, section: extractVclusterSection(file.text, vclusterPath) }))
   return {
     vclusterFiles: parts.map(({ file, section }) => ({ ...file, text: section.text })),
     wrapperValues: mergeValuesInOrder(parts.map(({ section }) => section.wrapperValues)),
-    insertIntoWrapperValues: parts[0]?.section.replaceInWholeFile ?? ((text) => text),
+    replaceInWholeFile: parts[0]?.section.replaceInWholeFile ?? ((text) => text),
   }
 }
 

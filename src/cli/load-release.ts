@@ -77,7 +77,7 @@ export interface LoadedRelease {
   /** The input files. For a wrapper chart, only the vCluster part of each, with the original line numbers. */
   readonly inputFiles: readonly NamedText[]
   /** Puts a new text for the vCluster part back into the whole file. Only for a single input file. */
-  readonly insertIntoWrapperValues: (text: string) => string
+  readonly replaceInWholeFile: (text: string) => string
   /**
    * Other files that supply some of the values, such as the file of a ConfigMap that a HelmRelease refers to.
    */
@@ -128,7 +128,7 @@ export async function loadRelease(
 
   // 2. Import the values.
   const importOptions = buildImportOptions(input, chartOption?.chart)
-  const { vclusterFiles, wrapperValues, insertIntoWrapperValues, importResult, referencedFiles } =
+  const { vclusterFiles, wrapperValues, replaceInWholeFile, importResult, referencedFiles } =
     await importValues(io, {
       files: await readInputFiles(io, input),
       importOptions,
@@ -151,7 +151,7 @@ export async function loadRelease(
 
   return {
     inputFiles: vclusterFiles,
-    insertIntoWrapperValues,
+    replaceInWholeFile,
     referencedFiles,
     importResult,
     rewriteValuesInFile: createFileRewriter(vclusterFiles[0] ?? emptyValuesFile, importOptions),

@@ -138,6 +138,6 @@ async function printMinimalValues(
   const overrides = minimiseOverrides(catalog.defaults, result.values)
   const valuesYaml = dumpValuesYaml(catalog, overrides)
   // The values file of a wrapper chart gets its other parts back.
-  await printUnredacted(io, loadedRelease.insertIntoWrapperValues(valuesYaml))
+  await printUnredacted(io, loadedRelease.replaceInWholeFile(valuesYaml))
   return 0
 }

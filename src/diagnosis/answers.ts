@@ -171,7 +171,7 @@ function buildSteps(
   const steps = shouldPrefixSteps ? allowedSteps.steps.map(prefixIfOnlyForVcluster) : allowedSteps.steps
   return buildRepairInstructions(steps, commandContext).map((step) => ({
     ...step,
-    text: adaptSettingPathsInText(step.text, fileFacts.findEquivalentPath),
+    text: adaptSettingPathsInText(step.text, fileFacts.findPathInFaultyComponent),
   }))
 }
 
@@ -189,5 +189,5 @@ function prefixIfOnlyForVcluster(step: RepairStep): RepairStep {
  */
 function formatSymptomText(text: string, { commandContext, fileFacts }: CauseAssessment): string {
   const textWithNames = fillNamePlaceholders(translate(text), commandContext.names)
-  return adaptSettingPathsInText(textWithNames, fileFacts.findEquivalentPath)
+  return adaptSettingPathsInText(textWithNames, fileFacts.findPathInFaultyComponent)
 }

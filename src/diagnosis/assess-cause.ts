@@ -4,11 +4,11 @@ import {
   mentionsInapplicableSetting,
   omitEtcdSettingsForControlPlaneFault,
 } from './adapt-setting.ts'
-import { buildCommandContext, resolveNamesForCause } from './build-command-context.ts'
+import { buildCommandContext, resolvePlaceholdersForCause } from './build-command-context.ts'
 import {
   type AllowedRepairSteps,
   type CauseInvestigation,
-  couldBeAnyCluster,
+  mayBeUnrelatedToVcluster,
   isCauseProven,
   keepStepsSafeWithoutProof,
 } from './cause-proof.ts'
@@ -44,13 +44,13 @@ export interface CauseAssessment {
 
 export function assessCause(investigation: CauseInvestigation): CauseAssessment {
   const { cause, problemDetails, fileFacts } = investigation
-  const isPossiblyUnrelatedToVcluster = couldBeAnyCluster(investigation)
+  const isPossiblyUnrelatedToVcluster = mayBeUnrelatedToVcluster(investigation)
   const setting = findCauseSetting(investigation)
   // The texts and commands of a cause have placeholders, such as `$NS` for the namespace, or `$SIZE` for the
   // value of the setting.
-  const placeholderValues = resolveNamesForCause(investigation, {
+  const placeholderValues = resolvePlaceholdersForCause(investigation, {
     valueOfCausingSetting: setting?.value ?? null,
-    isUnrelatedToVcluster: isPossiblyUnrelatedToVcluster,
+    isPossiblyUnrelatedToVcluster,
   })
   // Repair steps that change a cluster need more than a hint: both the cause and the affected virtual cluster
   // must be certain. Without that proof, only the safe steps are offered.
@@ -105,7 +105,7 @@ function listApplicableSettings({ cause, problemDetails, fileFacts }: CauseInves
   // Most causes name only settings of the control plane. `fileFacts` was built for this error, so it can
   // translate each path to the faulty component, such as etcd. The result is null if that component has no
   // such setting.
-  const componentPaths = paths.map((path) => fileFacts.findEquivalentPath(path))
+  const componentPaths = paths.map((path) => fileFacts.findPathInFaultyComponent(path))
   return componentPaths
     .filter((path) => path !== null)
     .filter((path) => !isInDisabledSection(path, fileFacts.effectiveValues))
@@ -122,5 +122,5 @@ function listApplicableSteps({
 }: CauseInvestigation): readonly RepairStep[] {
   const steps = cause.steps ?? []
   if (problemDetails.problem.subject.role !== 'workload') return steps
-  return steps.filter(({ text }) => !mentionsInapplicableSetting(text, fileFacts.findEquivalentPath))
+  return steps.filter(({ text }) => !mentionsInapplicableSetting(text, fileFacts.findPathInFaultyComponent))
 }

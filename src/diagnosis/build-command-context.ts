@@ -42,11 +42,11 @@ interface CauseDetails {
    * Nothing in the pasted text belongs to a virtual cluster, so the text could be from any Kubernetes
    * cluster.
    */
-  readonly isUnrelatedToVcluster: boolean
+  readonly isPossiblyUnrelatedToVcluster: boolean
 }
 
 /** Works out the values of placeholders such as `$NS` and `$POD` in the texts and commands of a cause. */
-export function resolveNamesForCause(
+export function resolvePlaceholdersForCause(
   investigation: ProblemInvestigation,
   causeDetails: CauseDetails,
 ): PlaceholderValues {
@@ -67,7 +67,7 @@ export function resolveNamesForCause(
     settingPathInMessage: settingPath?.join('.'),
     valueOfCausingSetting: causeDetails.valueOfCausingSetting,
     unresolvedHostname: failedDnsLookup?.hostname,
-    isUnrelatedToVcluster: causeDetails.isUnrelatedToVcluster,
+    isPossiblyUnrelatedToVcluster: causeDetails.isPossiblyUnrelatedToVcluster,
     hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
   })
 }

@@ -33,7 +33,7 @@ export function isCauseProven(
   if (isErrorMessageEnough) return true
   // The pattern may contain placeholders for real names, such as `$POD`.
   const proofPattern = fillPlaceholdersInPattern(cause.proofPatternForRepairCommands, placeholderValues)
-  return proofPattern.test(problemDetails.nearbyText) || isConfirmedByValues(investigation)
+  return proofPattern.test(problemDetails.searchText) || isConfirmedByValues(investigation)
 }
 
 /** Checks whether printed commands would reach the virtual cluster that the user asks about, and no other. */
@@ -59,7 +59,7 @@ export function canShowRootCause(symptom: Symptom): boolean {
 function isConfirmedByValues({ cause, fileFacts }: CauseInvestigation): boolean {
   // A condition usually names a setting of the control plane, such as its resources. If another component has
   // failed, such as etcd, the condition must name the equivalent setting of that component instead.
-  const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.findEquivalentPath)
+  const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.findPathInFaultyComponent)
   if (conditions.length === 0 || fileFacts.values === null) return false
   return meetsSettingConditions(conditions, fileFacts.values)
 }
@@ -68,7 +68,7 @@ function isConfirmedByValues({ cause, fileFacts }: CauseInvestigation): boolean 
  * Checks whether any Kubernetes cluster could have written the error message, and neither the pasted text nor
  * the values tie it to a virtual cluster.
  */
-export function couldBeAnyCluster(investigation: CauseInvestigation): boolean {
+export function mayBeUnrelatedToVcluster(investigation: CauseInvestigation): boolean {
   const { problemDetails, diagnosedCluster } = investigation
   const { symptom, subject } = problemDetails.problem
   if (!symptom.alsoOccursWithoutVcluster) return false

@@ -74,7 +74,7 @@ export interface PlaceholderSources {
   readonly valueOfCausingSetting?: string | null
   readonly unresolvedHostname?: string | undefined
   /** Nothing in the output belongs to a virtual cluster. */
-  readonly isUnrelatedToVcluster?: boolean
+  readonly isPossiblyUnrelatedToVcluster?: boolean
   /** etcd runs within the pods of the control plane. */
   readonly hasEmbeddedEtcd?: boolean
 }
@@ -269,10 +269,10 @@ function readEndpointHealth(lines: readonly string[], etcdStatefulSet: string): 
 
 function findPodComponent({
   subject: { role },
-  isUnrelatedToVcluster = false,
+  isPossiblyUnrelatedToVcluster = false,
 }: PlaceholderSources): FaultyComponent | null {
   const isOutsideVcluster = role === 'other'
-  if (isUnrelatedToVcluster || isOutsideVcluster) return null
+  if (isPossiblyUnrelatedToVcluster || isOutsideVcluster) return null
   // If nothing proves the role of the pod, it is taken for the control plane.
   return role === 'unknown' ? 'control-plane' : role
 }

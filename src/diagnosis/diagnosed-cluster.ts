@@ -44,7 +44,7 @@ const embeddedEtcdPath = splitDottedPath('controlPlane.backingStore.etcd.embedde
 
 /** Finds the virtual cluster of one error, with its namespace and its installer. */
 export function identifyDiagnosedCluster(
-  { problem, nearbyText }: ProblemDetails,
+  { problem, searchText }: ProblemDetails,
   outputWithClusters: OutputWithClusters,
   input: DiagnosisInput,
 ): DiagnosedCluster {
@@ -73,7 +73,7 @@ export function identifyDiagnosedCluster(
     installer: identifyInstaller({
       statedInstaller: input.installer,
       pastedObjects: evidence.objects,
-      textAroundError: nearbyText,
+      textAroundError: searchText,
       // The placeholders NAME and NAMESPACE stand in for what is unknown.
       release: {
         name: cluster?.name ?? unknownNameWords.name,

@@ -13,7 +13,7 @@ function isSentence(line: string): boolean {
 }
 
 /** Checks that the text has no table, no Kubernetes object, and no other sign of a program's output. */
-export function hasOnlySentences({ messageLines, rowObjectsByLine, objects }: ParsedOutput): boolean {
+export function isFreeOfProgramOutput({ messageLines, rowObjectsByLine, objects }: ParsedOutput): boolean {
   const hasTable = rowObjectsByLine.size > 0
   if (hasTable || objects.length > 0) return false
   return messageLines.every((line) => line.trim() === '' || isSentence(line))
@@ -29,6 +29,8 @@ const personalWordingPattern =
  * Checks whether somebody describes a problem or asks a question. Sentences alone do not show that, because a
  * program can print a sentence too.
  */
-export function isWrittenByPerson(evidence: ParsedOutput): boolean {
-  return hasOnlySentences(evidence) && evidence.messageLines.some((line) => personalWordingPattern.test(line))
+export function isPersonalQuestionOrDescription(evidence: ParsedOutput): boolean {
+  return (
+    isFreeOfProgramOutput(evidence) && evidence.messageLines.some((line) => personalWordingPattern.test(line))
+  )
 }

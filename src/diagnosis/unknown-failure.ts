@@ -14,7 +14,7 @@ import { findSettingSharingName } from './mentioned-setting.ts'
 import { buildSettingAtFault, type SettingAtFault, findSettingInMessage } from './setting.ts'
 import { identifyLogSource } from './evidence/log-sources.ts'
 import { findObjectOfLine } from './evidence/subject.ts'
-import { hasOnlySentences, isWrittenByPerson } from './prose.ts'
+import { isFreeOfProgramOutput, isPersonalQuestionOrDescription } from './prose.ts'
 
 // Builds the diagnosis for pasted text in which no known symptom explains the failure, or which shows no
 // failure at all. The diagnosis still tells the user which program wrote the error, which setting may be
@@ -79,7 +79,7 @@ export function describeTextWithoutFailure(parsedInput: ParsedDiagnosisInput): I
     message: null,
     setting: null,
     // Why the text proves nothing.
-    reason: isWrittenByPerson(outputWithClusters.evidence)
+    reason: isPersonalQuestionOrDescription(outputWithClusters.evidence)
       ? t`This text describes or asks. It contains no output that could prove a cause.`
       : t`This text shows neither a failure nor a healthy state.`,
     next: suggestNextCommand(outputWithClusters),
@@ -102,7 +102,7 @@ function suggestSymptomChoices({
   outputWithClusters,
 }: ParsedDiagnosisInput): readonly SymptomChoice[] {
   const { evidence, deploymentMode } = outputWithClusters
-  if (!hasOnlySentences(evidence)) return []
+  if (!isFreeOfProgramOutput(evidence)) return []
   return findChoicesMatchingDescription(evidence.messageLines.join(' '), input.release, deploymentMode)
 }
 
@@ -118,7 +118,7 @@ export function describeUnknownFailure(
   const { input, outputWithClusters } = parsedInput
   const { evidence, knownClusters } = outputWithClusters
   // A sentence such as "Why does my upgrade fail?" only looks like an error line.
-  const isUsersOwnDescription = !failure.vclusterMessage && isWrittenByPerson(evidence)
+  const isUsersOwnDescription = !failure.vclusterMessage && isPersonalQuestionOrDescription(evidence)
   if (isUsersOwnDescription) return describeTextWithoutFailure(parsedInput)
 
   const faultyObject = findObjectOfLine(failure.lineIndex, evidence, knownClusters)

@@ -71,7 +71,7 @@ export { mapNamespacesToPrunability } from './upgrades/pruning.ts'
 export { compareInstallers } from './fields/compare-installers.ts'
 export type { InstallerInput } from './fields/installer-comparison.ts'
 export { mergeValuesThatFluxPreserves } from './fields/evaluate-flux.ts'
-export { findInstallerOfImportedRelease } from './fields/find-definition.ts'
+export { findInstallerOfOnlyRelease } from './fields/find-definition.ts'
 export {
   addInstallerEffects,
   describeInstallerChange,

@@ -18,7 +18,7 @@ export interface FieldIds {
   /** The tag that shows which licence the setting needs. */
   readonly licence: string
   /** The text that says which other settings this one needs, and what it allows. */
-  readonly consequences: string
+  readonly hostRequirements: string
   /** Returns the value for `aria-describedby`. IDs that are not on the page have no effect. */
   readonly describedBy: (state: { readonly hasError: boolean }) => string
 }
@@ -37,7 +37,7 @@ export function buildFieldIds(controlId: string): FieldIds {
     error,
     findings,
     licence,
-    consequences,
+    hostRequirements: consequences,
     describedBy: ({ hasError }) => (hasError ? `${error} ${descriptionIds}` : descriptionIds),
   }
 }

@@ -12,7 +12,7 @@ import { syncedKindsTableTitles } from '../../../src/wizard/steps/workloads/sync
 import { helpTables } from '../../../src/wizard/help/index.ts'
 import { wizardStepOutlines } from '../../../src/wizard/steps/index.ts'
 import { listStepFields, valueEditingSteps } from '../../../src/wizard/steps/field-index.ts'
-import { allPresets, availablePresetOptions } from '../../../src/wizard/steps/start/presets.ts'
+import { allPresets, allPresetOptions } from '../../../src/wizard/steps/start/presets.ts'
 import { backingStores } from '../../../src/wizard/steps/backing-store/stores.ts'
 import { isNode, type Node } from '../../build/syntax-tree.ts'
 
@@ -149,7 +149,7 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
     data: [wizardStepOutlines, valueEditingSteps],
     keys: ['title', 'help', 'needs', 'hostRequirementText', 'unit', 'note', 'rowTitle', ...optionsWithNames],
   },
-  { file: 'src/wizard/steps/start', data: [allPresets, availablePresetOptions], keys: ['title', 'summary'] },
+  { file: 'src/wizard/steps/start', data: [allPresets, allPresetOptions], keys: ['title', 'summary'] },
   { file: 'src/wizard/steps/workloads', data: syncedKindsTableTitles, keys: ['title', 'rowTitle'] },
   {
     file: 'src/wizard/steps/backing-store',

@@ -1,5 +1,5 @@
 import { use, useMemo } from 'react'
-import { migrateRunningOverrides } from '../../core/cluster/changes/index.ts'
+import { migrateOlderOverrides } from '../../core/cluster/changes/index.ts'
 import { type DefectWarning, findTriggeredDefects, derive, changeEffectRuleIds } from '../../core/derive.ts'
 import {
   type Catalog,
@@ -137,7 +137,7 @@ function listDefects(
   runningRelease: RunningReleaseState,
   config: Config,
 ): readonly DefectWarning[] {
-  const migratedOverrides = migrateRunningOverrides(runningRelease.values, catalog).values
+  const migratedOverrides = migrateOlderOverrides(runningRelease.values, catalog).values
   const effectiveValues = computeEffectiveValues(catalog.defaults, migratedOverrides)
   const environment = { kubeVersion: config.cluster.kubeVersion, namespace: config.release.namespace }
   return findTriggeredDefects(catalog.chartVersion, effectiveValues, environment).map(

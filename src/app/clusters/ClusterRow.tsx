@@ -83,15 +83,15 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
  * the state in which it runs.
  */
 function NotesBelowName({ cluster }: ClusterProps): React.JSX.Element {
-  const { versionFromComment } = cluster
+  const { versionFromHeader } = cluster
   const runningStateText = describeRunningState(cluster)
   const uncertainInstallationText = describeUncertainInstallation(cluster)
   const noteClass = styles['running']
   return (
     <>
       {uncertainInstallationText && <small className={noteClass}>{uncertainInstallationText}</small>}
-      {versionFromComment && (
-        <small className={noteClass}>{describeVersionFromHeader(versionFromComment)}</small>
+      {versionFromHeader && (
+        <small className={noteClass}>{describeVersionFromHeader(versionFromHeader)}</small>
       )}
       {runningStateText && (
         <small className={noteClass}>

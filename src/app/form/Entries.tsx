@@ -23,8 +23,8 @@ export function Entries({ entries, note = null }: EntriesProps): React.JSX.Eleme
   const shownIndexes = useDeepEqualSelector((state) => listShownEntryIndexes({ entries }, state))
   // Some fields are shown only while they have a value, but must not vanish while the user empties them.
   // `rowAnchor` is the element ID of the row that had the focus last.
-  const entryKeptVisible = useLastFocusedField(({ rowAnchor }) =>
-    entries.find((entry) => 'isHiddenUnlessSet' in entry && getEntryElementId(entry) === rowAnchor),
+  const entryKeptVisible = useLastFocusedField(({ anchor }) =>
+    entries.find((entry) => 'isHiddenUnlessSet' in entry && getEntryElementId(entry) === anchor),
   )
   const shownEntries = entries.filter(
     (entry, index) => shownIndexes.includes(index) || entry === entryKeptVisible,

@@ -82,7 +82,7 @@ export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
   const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(field.path, catalog.minor)?.tier)
   const [isFocusInside, setFocusInside] = useState(false)
   const [ownAnchor] = field.anchors
-  const isLastFocusedField = useLastFocusedField((lastField) => lastField.rowAnchor === ownAnchor)
+  const isLastFocusedField = useLastFocusedField((lastField) => lastField.anchor === ownAnchor)
   // A button that is removed while it has the focus causes no blur event, so `isFocusInside` can stay true.
   // `isLastFocusedField` corrects that as soon as another field gets the focus.
   const hasFocus = isFocusInside && isLastFocusedField
@@ -291,7 +291,7 @@ function FieldFeedback({ field, findings }: Pick<LayoutProps, 'field' | 'finding
   return (
     <>
       {field.hostRequirements && !isAllSettingsView && (
-        <HostRequirementsNote id={ids.consequences} requirements={field.hostRequirements} />
+        <HostRequirementsNote id={ids.hostRequirements} requirements={field.hostRequirements} />
       )}
       {error && (
         <div className={styles['problem']}>

@@ -67,7 +67,7 @@ function concernsSetting(finding: Finding, settingPath: string): boolean {
 export function listPlacedFindings(state: WizardState, stepId: string): readonly PlacedFinding[] {
   const lastPlacementOfStep = lastPlacement?.stepId === stepId ? lastPlacement : undefined
   if (lastPlacementOfStep?.view === state.view) return lastPlacementOfStep.placedFindings
-  const focusedAnchor = useLastFocusedField.getState().rowAnchor
+  const focusedAnchor = useLastFocusedField.getState().anchor
   const placedFindings = placeFindings(state, stepId, focusedAnchor, lastPlacementOfStep?.placedFindings)
   lastPlacement = { view: state.view, stepId, placedFindings }
   return placedFindings

@@ -122,7 +122,10 @@ function isFromClusterTable(parsedRelease: ParsedImport): boolean {
  * Returns the minor version of the chart if the text states an exact version, such as `0.36` for `0.36.1`.
  * Returns null if the text has no version, only a range, or only a version in its header comment.
  */
-export function findStatedMinor({ declaredChart, exactChartVersion }: ImportedRelease): string | null {
+export function findMinorOfExactVersion({
+  declaredChart,
+  exactChartVersion,
+}: ImportedRelease): string | null {
   if (!declaredChart || declaredChart.isFromHeader) return null
   const hasExactVersion = exactChartVersion !== null
   return hasExactVersion ? declaredChart.minor : null
@@ -218,7 +221,7 @@ function hasSameInput(a: ImportState, b: ImportState): boolean {
 }
 
 function canOpenWithoutQuestions(imported: ImportedRelease): boolean {
-  const hasVersion = findStatedMinor(imported) !== null
+  const hasVersion = findMinorOfExactVersion(imported) !== null
   const hasNames = Boolean(imported.release.name && imported.release.namespace)
   // `notes` are the parser's remarks, which the user should read before the release opens. Remarks about
   // unknown settings can wait, because the form reports these settings too.

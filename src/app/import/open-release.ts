@@ -1,4 +1,4 @@
-import { omittedRunningValuesMarker, buildPreviousRelease } from '../../core/cluster/changes/index.ts'
+import { unreliableComparisonMarker, buildPreviousRelease } from '../../core/cluster/changes/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   convertSecretsCommentToTodos,
@@ -93,7 +93,7 @@ export function openRunningRelease(
  * It is stored in the list `confirmedChecks` only because editing the values does not reset that list.
  */
 function markEffectsAsUnknown(patch: ConfigPatch): ConfigPatch {
-  return { ...patch, confirmedChecks: [omittedRunningValuesMarker] }
+  return { ...patch, confirmedChecks: [unreliableComparisonMarker] }
 }
 
 /**

@@ -63,7 +63,7 @@ export function createEditorWorkerClient(
       worker.post({ kind: 'configure', catalog, language: interfaceLanguageId })
       catalogInWorker = catalog
     }
-    return worker.sendAndAwaitResult((id) => worker.post({ kind: 'ask', id, question: query }), {
+    return worker.addPendingRequest((id) => worker.post({ kind: 'ask', id, question: query }), {
       signal,
       buildCancelMessage: (id) => ({ kind: 'cancel', id }),
     })

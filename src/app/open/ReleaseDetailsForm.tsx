@@ -7,7 +7,7 @@ import { CommandBlock } from '../../ui/Commands.tsx'
 import { SelectInput, TextInput } from '../../ui/Field.tsx'
 import { Panel, StatusText } from '../../ui/Panel.tsx'
 import { formatSettingCount } from '../base/text/describe-config.ts'
-import { setTypedImportText, findStatedMinor } from '../import/import-session.ts'
+import { setTypedImportText, findMinorOfExactVersion } from '../import/import-session.ts'
 import {
   hasSettingsInSecondFile,
   openAsNewCluster,
@@ -82,7 +82,7 @@ function clearImportText(): void {
  */
 function summariseImport(imported: ImportedRelease): string {
   const releaseName = imported.release.name
-  const minorInText = findStatedMinor(imported)
+  const minorInText = findMinorOfExactVersion(imported)
   if (releaseName && minorInText)
     return messages.runningReleaseSummary(releaseName, imported.exactChartVersion ?? minorInText)
   return messages.importSummary(imported.title, formatSettingCount(imported.values))
@@ -96,7 +96,7 @@ interface MissingDetailFieldsProps {
 /** Shows a field for each detail that the imported text lacks, and hints below the fields. */
 function MissingDetailFields({ imported, form }: MissingDetailFieldsProps): React.JSX.Element {
   const { register, errors } = form
-  const lacksVersion = !findStatedMinor(imported)
+  const lacksVersion = !findMinorOfExactVersion(imported)
   return (
     <>
       <div className={styles['told']}>

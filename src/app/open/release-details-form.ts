@@ -6,7 +6,7 @@ import { installerIds, chartMinorsNewestFirst, parseDnsLabel } from '../../core/
 import { parseDownloadComments } from '../../wizard/steps/start/open-file.ts'
 import { findFirstIssue, createParserSchema } from '../base/form/field.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
-import { reparseImport, findStatedMinor } from '../import/import-session.ts'
+import { reparseImport, findMinorOfExactVersion } from '../import/import-session.ts'
 import type { ParsedImport, EnteredReleaseDetails } from '../import/open-release.ts'
 import { messages } from './messages.ts'
 
@@ -103,7 +103,7 @@ function useReparseForMinor(parsedImport: ParsedImport, enteredMinor: string | u
  * count, and neither does a version in a comment. The form does not ask for a version that is fixed.
  */
 function hasReliableVersion(imported: ImportedRelease): boolean {
-  const minorOfExactVersion = findStatedMinor(imported)
+  const minorOfExactVersion = findMinorOfExactVersion(imported)
   return Boolean(minorOfExactVersion)
 }
 

@@ -28,9 +28,9 @@ import {
   getCurrentHighlight,
   preventFocusOnNextMount,
   scrollToHighlightAgain,
-  setHighlightInView,
+  setHighlightForView,
   useCurrentHighlight,
-  wasHighlightSetInView,
+  wasHighlightSetForView,
 } from './highlight-store.ts'
 import { messages } from './messages.ts'
 import { subscribeToUserFieldFocus } from './user-field-focus.ts'
@@ -67,7 +67,7 @@ const readOpenViewId = (): string => readValidView(stepIds)
 
 /** Sets the highlight, and records which view is open at this moment. */
 function setHighlight(highlight: EditorHighlight): void {
-  setHighlightInView(highlight, readOpenViewId())
+  setHighlightForView(highlight, readOpenViewId())
 }
 
 /** Returns the lines that the values editor should highlight and scroll to, and keeps them up to date. */
@@ -118,7 +118,7 @@ function followOpenedView(viewId: string): void {
   // On a phone, the output pane is a view of its own. The user opens it to see the last change, so the
   // highlight stays.
   const isPhoneOutputPane = viewId === 'output'
-  const isHighlightStillValid = wasHighlightSetInView(viewId) || isPhoneOutputPane
+  const isHighlightStillValid = wasHighlightSetForView(viewId) || isPhoneOutputPane
   if (isHighlightStillValid) {
     scrollToHighlightAgain()
     return

@@ -22,12 +22,12 @@ export function getCurrentHighlight(): EditorHighlight {
   return useHighlightStore.getState()
 }
 
-export function setHighlightInView(highlight: EditorHighlight, viewId: string): void {
+export function setHighlightForView(highlight: EditorHighlight, viewId: string): void {
   viewIdOfHighlight = viewId
   useHighlightStore.setState(highlight)
 }
 
-export function wasHighlightSetInView(viewId: string): boolean {
+export function wasHighlightSetForView(viewId: string): boolean {
   return viewId === viewIdOfHighlight
 }
 

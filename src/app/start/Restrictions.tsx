@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import checkStyles from '../../ui/CheckList.module.css'
-import { availablePresetOptions } from '../../wizard/steps/start/presets.ts'
+import { allPresetOptions } from '../../wizard/steps/start/presets.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { ConfigBoundTextRow } from '../base/form/TextRow.tsx'
 import { dispatchAnswer } from '../base/state/dispatch.ts'
@@ -20,9 +20,7 @@ export default function Restrictions(): React.JSX.Element {
   // The Isolation step has replaced the option `untrusted`. It is listed only if it was already checked when
   // this section opened, for example in an old saved configuration, so that the user can uncheck it.
   const [wasUntrustedInitiallyChecked] = useState(checkedOptionIds.includes('untrusted'))
-  const options = availablePresetOptions.filter(
-    ({ id }) => id !== 'untrusted' || wasUntrustedInitiallyChecked,
-  )
+  const options = allPresetOptions.filter(({ id }) => id !== 'untrusted' || wasUntrustedInitiallyChecked)
   return (
     <>
       <div className={styles['options']}>

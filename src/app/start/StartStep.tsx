@@ -3,7 +3,7 @@ import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { availablePresetOptions, specialPresets } from '../../wizard/steps/start/presets.ts'
+import { allPresetOptions, specialPresets } from '../../wizard/steps/start/presets.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { scrollAnchoringHandlers } from '../base/components/hold-place.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
@@ -154,7 +154,7 @@ function RestrictionsSection({ config: { start } }: { readonly config: Config })
   const isOpen = useOpenTabAndSections(({ openSectionIds }) => openSectionIds.has(restrictionsSectionId))
   const hasProxy = useWizard(({ config }) => hasProxyVariable(config.overrides['controlPlane']))
   // The config calls the restrictions "preset options".
-  const checkedRestrictions = availablePresetOptions.filter(({ id }) => start.presetOptions.includes(id))
+  const checkedRestrictions = allPresetOptions.filter(({ id }) => start.presetOptions.includes(id))
   const restrictionTitles = translateTitles(checkedRestrictions)
   // A proxy is no preset option, but the section shows it as a restriction too.
   if (hasProxy) restrictionTitles.push(messages.proxy())

@@ -50,9 +50,9 @@ interface OutputRequest {
 }
 
 export function RequestOutputPage(): React.JSX.Element {
-  const { recognisedMessage, inconclusiveResult } = useDiagnosisState()
+  const { knownMessage, inconclusiveResult } = useDiagnosisState()
   const { symptomTitle, explanation, command, thingsNotToDo = [] } = useOutputRequest()
-  const result = recognisedMessage ?? inconclusiveResult
+  const result = knownMessage ?? inconclusiveResult
   const clusterConflictText = result?.conflict ?? null
   const isFileForOtherCluster = clusterConflictText !== null
   const otherSymptoms = result?.also ?? []
@@ -62,7 +62,7 @@ export function RequestOutputPage(): React.JSX.Element {
       <ResultTitle>{symptomTitle ?? messages.causeUnknownTitle()}</ResultTitle>
       {explanation && <p className={styles['lead']}>{explanation}</p>}
       <div className={styles['quote']}>
-        {recognisedMessage && <ExcerptText {...recognisedMessage.excerpt} />}
+        {knownMessage && <ExcerptText {...knownMessage.excerpt} />}
         {inconclusiveResult?.message && <UnknownMessageQuote message={inconclusiveResult.message} />}
         <BackButton />
       </div>
@@ -86,13 +86,13 @@ export function RequestOutputPage(): React.JSX.Element {
 }
 
 function useOutputRequest(): OutputRequest {
-  const { text, recognisedMessage, inconclusiveResult, chosenSymptomId, enteredNames, causeIndex } =
+  const { text, knownMessage, inconclusiveResult, chosenSymptomId, enteredNames, causeIndex } =
     useDiagnosisState()
   if (inconclusiveResult) {
     const { reason: whyNothingIsProven, next: nextCommand } = inconclusiveResult
     return { explanation: whyNothingIsProven ?? messages.noKnownErrorMatches(), command: nextCommand }
   }
-  if (recognisedMessage) return buildRequestForMessage(recognisedMessage, causeIndex)
+  if (knownMessage) return buildRequestForMessage(knownMessage, causeIndex)
 
   // The user has chosen a symptom. Its command depends on the release and the deployment mode.
   const { release, values } = buildDiagnosisInput(text, { symptomId: chosenSymptomId, enteredNames })

@@ -66,19 +66,14 @@ function useUrlForStage(stage: string): void {
  * focus.
  */
 function CurrentPage(): React.JSX.Element {
-  const { stage, recognisedMessage, causeIndex, healthyResult, resultCount } = useDiagnosisState()
+  const { stage, knownMessage, causeIndex, healthyResult, resultCount } = useDiagnosisState()
   // The `answers` to a message are its possible causes.
-  const cause = recognisedMessage?.answers[causeIndex]
+  const cause = knownMessage?.answers[causeIndex]
   const hasFoundCause = stage === 'answer'
   const needsMoreOutput = stage === 'more'
-  if (hasFoundCause && recognisedMessage && cause) {
+  if (hasFoundCause && knownMessage && cause) {
     return (
-      <CausePage
-        key={resultCount}
-        recognisedMessage={recognisedMessage}
-        cause={cause}
-        causeIndex={causeIndex}
-      />
+      <CausePage key={resultCount} recognisedMessage={knownMessage} cause={cause} causeIndex={causeIndex} />
     )
   }
   if (stage === 'healthy' && healthyResult) return <HealthyPage key={resultCount} diagnosis={healthyResult} />

@@ -29,7 +29,7 @@ export class DiagnosisClient {
   async diagnose(input: DiagnosisInput): Promise<DiagnosisOutcome | null> {
     this.cancel()
     this.#queuedInput = input
-    return this.#worker.sendAndAwaitResult(() => {
+    return this.#worker.addPendingRequest(() => {
       if (this.#worker.isRunning) this.#sendQueuedInput()
       else this.#startWorker()
     })

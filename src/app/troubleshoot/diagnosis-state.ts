@@ -78,7 +78,7 @@ interface ResultState {
   readonly inputError: InputError['kind'] | null
   /** The ID of the symptom that the user chose. */
   readonly chosenSymptomId: string | null
-  readonly recognisedMessage: MessageWithCauses | null
+  readonly knownMessage: MessageWithCauses | null
   /** The text in which the message was found. A refresh diagnoses this text again. */
   readonly textWithMessage: string
   /** The index of the cause that is shown. It equals the number of causes once none is left. */
@@ -112,7 +112,7 @@ const emptyResultState: ResultState = {
   isDiagnosing: false,
   inputError: null,
   chosenSymptomId: null,
-  recognisedMessage: null,
+  knownMessage: null,
   textWithMessage: '',
   causeIndex: 0,
   healthyResult: null,
@@ -169,7 +169,7 @@ function buildResultUpdate(result: DiagnosisResult, text: string): StateUpdate {
     return {
       ...resetState,
       stage: followsFromOtherFault(result.message) ? 'more' : 'answer',
-      recognisedMessage: result.message,
+      knownMessage: result.message,
       textWithMessage: text,
     }
   }
@@ -230,9 +230,9 @@ export const showCause = (causeIndex: number): void => setState(buildCauseUpdate
  * follows from another fault, the update asks for another output.
  */
 function buildCauseUpdate(causeIndex: number): StateUpdate {
-  const { recognisedMessage, resultCount } = getState()
-  const causes = recognisedMessage ? getCauses(recognisedMessage) : []
-  const canShowCauses = recognisedMessage !== null && !followsFromOtherFault(recognisedMessage)
+  const { knownMessage, resultCount } = getState()
+  const causes = knownMessage ? getCauses(knownMessage) : []
+  const canShowCauses = knownMessage !== null && !followsFromOtherFault(knownMessage)
   return {
     stage: canShowCauses && causes[causeIndex] !== undefined ? 'answer' : 'more',
     causeIndex: Math.min(causeIndex, causes.length),
@@ -274,7 +274,7 @@ function appendOutput(text: string, output: string): string {
 
 async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | null> {
   const oldState = getState()
-  const { recognisedMessage: oldMessage, chosenSymptomId } = oldState
+  const { knownMessage: oldMessage, chosenSymptomId } = oldState
   const newText = appendOutput(oldState.text, output)
   const result = await diagnose(newText, { symptomId: chosenSymptomId })
   if (!result) return null
@@ -351,10 +351,9 @@ export function setEnteredNames(names: EnteredNames): void {
 
 /** Diagnoses the text again after names or values have changed, and keeps showing the same cause. */
 export function refreshDiagnosis(): void {
-  const { recognisedMessage, inconclusiveResult, text, textWithMessage, chosenSymptomId } = getState()
+  const { knownMessage, inconclusiveResult, text, textWithMessage, chosenSymptomId } = getState()
   if (pendingTask) void runTask(pendingTask)
-  else if (recognisedMessage)
-    void runTask(() => refreshMessage(recognisedMessage, textWithMessage, chosenSymptomId))
+  else if (knownMessage) void runTask(() => refreshMessage(knownMessage, textWithMessage, chosenSymptomId))
   else if (inconclusiveResult) void runTask(() => refreshInconclusiveResult(text, chosenSymptomId))
 }
 
@@ -372,7 +371,7 @@ async function refreshMessage(
   const { causeIndex } = getState()
   const hasPassedLastCause = causeIndex >= getCauses(oldMessage).length
   return {
-    recognisedMessage: result.message,
+    knownMessage: result.message,
     causeIndex: hasPassedLastCause ? causeIndex : findSameCauseIndex(result.message, oldMessage, causeIndex),
   }
 }

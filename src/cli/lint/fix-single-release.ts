@@ -34,7 +34,7 @@ export async function fixSingleRelease(request: LintRequest, options: FixOptions
       ...fixInputs,
       // The file may hold more than the values, as a HelmRelease does. The next two functions put the fixed
       // values back into such a file.
-      insertIntoWrapperValues: loadedRelease.insertIntoWrapperValues,
+      replaceInWholeFile: loadedRelease.replaceInWholeFile,
       rewriteValuesInFile: loadedRelease.rewriteValuesInFile,
       // The chart version, if a comment at the top of the file states it.
       versionFromComment: loadedRelease.versionFromHeader,

@@ -49,7 +49,7 @@ interface FixRequest extends FixInputs {
   /** Returns the text of `originalFile` with new values; null if the new values would add a secret. */
   readonly rewriteValuesInFile: LoadedRelease['rewriteValuesInFile']
   /** For a wrapper chart, adds the other sections to a vCluster section. Any other text stays as it is. */
-  readonly insertIntoWrapperValues: LoadedRelease['insertIntoWrapperValues']
+  readonly replaceInWholeFile: LoadedRelease['replaceInWholeFile']
 }
 
 /** The file after the fixes, before it is printed or saved. */
@@ -127,7 +127,7 @@ async function printFixedFile(request: FixRequest, fixedFile: FixedFile, io: Io)
     io.err(`${request.originalFile.name}: only the values are printed, not the file around them.\n`)
   }
   io.err(report)
-  await printUnredacted(io, request.insertIntoWrapperValues(fixedFile.text))
+  await printUnredacted(io, request.replaceInWholeFile(fixedFile.text))
   return exitCode
 }
 
@@ -150,8 +150,8 @@ async function overwriteFile(
     return reportWithoutFixing(request, io, reason)
   }
   if (fixedFile.hasChanges) {
-    const newText = request.insertIntoWrapperValues(fixedFile.text)
-    const oldText = request.insertIntoWrapperValues(request.originalFile.text)
+    const newText = request.replaceInWholeFile(fixedFile.text)
+    const oldText = request.replaceInWholeFile(request.originalFile.text)
     await saveFixedFile(io, { filePath, oldText, newText })
   }
   printAppliedFixes(request, fixResult, io)

@@ -88,5 +88,5 @@ export async function applyFixToText(documentFinding: DocumentFinding, fix: Fix)
   if (!canReplaceDocument) return null
   // If the document has the values of a wrapper chart, only its vCluster section was rewritten. That section
   // is put back into the document here.
-  return loadedRelease.insertIntoWrapperValues(rewrittenDocument.text)
+  return loadedRelease.replaceInWholeFile(rewrittenDocument.text)
 }

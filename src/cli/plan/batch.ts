@@ -4,7 +4,7 @@ import {
   type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
 import { defaultConfig, type JsonObject, type LoadedChart } from '../../core/index.ts'
-import { collectFindingsForReport, renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
+import { collectAddedFindings, renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
 import {
   chartVersionSchema,
   type SchemaOutput,
@@ -85,7 +85,7 @@ function findNewlyInvalidPaths(runningSide: RenderedSide, newSide: RenderedSide)
     // The rules run with the same options as in the other commands.
     getLintEnvironment: createCliDeriveOptions,
   }
-  const { errors } = collectFindingsForReport(lintInput, newSide.release)
+  const { errors } = collectAddedFindings(lintInput, newSide.release)
   // The first path of a finding is its most relevant one.
   return errors.flatMap(({ paths }) => paths.slice(0, 1))
 }

@@ -1,6 +1,6 @@
 import { loadIntermediateCharts } from '../../core/chart/load-version.ts'
 import {
-  migrateRunningOverrides,
+  migrateOlderOverrides,
   type ChangedValueRow,
   type ChangeEffect,
   compareValues,
@@ -139,7 +139,7 @@ function renderNewValues({ charts, render }: LoadedChange, values: JsonObject): 
   const unmigratedResult = { newRelease: release, requiredMigrations: [] }
   if (release.helmRejections.length === 0) return unmigratedResult
 
-  const migratedValues = migrateRunningOverrides(release.overrides, release.catalog).values
+  const migratedValues = migrateOlderOverrides(release.overrides, release.catalog).values
   const migratedRelease = render(charts.newChart, migratedValues)
   if (migratedRelease.helmRejections.length > 0) return unmigratedResult
   return {

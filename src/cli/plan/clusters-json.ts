@@ -68,7 +68,7 @@ function toClusterJson(cluster: AssessedCluster): object {
     release: cluster.releaseIdInFile,
     tool: cluster.installerTool,
     version: cluster.version,
-    headerVersion: cluster.versionFromComment,
+    headerVersion: cluster.versionFromHeader,
     support: cluster.support,
     ahead: cluster.laterUpgradeNotes,
     needsDecision: cluster.needsDecision,

@@ -145,9 +145,9 @@ function describeCluster(cluster: AssessedCluster, format: PlanFormat): string[]
   const shouldExplainBlockers = format === 'text'
   const sentences = shouldExplainBlockers ? cluster.blockers.map(({ text }) => text) : []
   sentences.push(...cluster.laterUpgradeNotes)
-  if (cluster.versionFromComment) {
+  if (cluster.versionFromHeader) {
     sentences.push(
-      `${describeVersionFromHeader(cluster.versionFromComment)} Set the running version with --from-chart.`,
+      `${describeVersionFromHeader(cluster.versionFromHeader)} Set the running version with --from-chart.`,
     )
   }
   for (const field of cluster.installerReport.uncheckedFields) {

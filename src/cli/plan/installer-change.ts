@@ -1,7 +1,7 @@
 import { type ChangeEffect, namespacePrunedEffect } from '../../core/cluster/changes/index.ts'
 import type { PlanInput } from '../../core/operate/plan/plan.ts'
 import {
-  findInstallerOfImportedRelease,
+  findInstallerOfOnlyRelease,
   mapNamespacesToPrunability,
   type InstallerInput,
 } from '../../repositories/index.ts'
@@ -17,8 +17,8 @@ import type { LoadedChange } from './load-change.ts'
  */
 export function readInstallerInputs(change: LoadedChange): { before: InstallerInput; after: InstallerInput } {
   const { runningSide, newSideAsWritten, newSideWithSetFlags, charts } = change
-  const runningDefinition = findInstallerOfImportedRelease(runningSide, runningSide.sources)
-  const newDefinition = findInstallerOfImportedRelease(newSideAsWritten, newSideAsWritten.sources)
+  const runningDefinition = findInstallerOfOnlyRelease(runningSide, runningSide.sources)
+  const newDefinition = findInstallerOfOnlyRelease(newSideAsWritten, newSideAsWritten.sources)
 
   // The user may have deleted `version` from the definition. A plain values file has no definition, so it
   // cannot lose a version.

@@ -10,7 +10,7 @@ import { getDownloadFormat } from '../../core/exchange/installers/targets.ts'
 import { madeFiles } from '../../core/exchange/installers/shared/made-files.fixture.ts'
 import { targetInput } from '../../core/exchange/installers/shared/target-input.fixture.ts'
 import { compareInstallers } from '../../repositories/fields/compare-installers.ts'
-import { findInstallerOfCluster } from '../../repositories/fields/find-definition.ts'
+import { findInstallerInRepository } from '../../repositories/fields/find-definition.ts'
 import { listClustersInFiles } from '../../repositories/index.ts'
 import { tryRun } from '../try-run.fixture.ts'
 import {
@@ -291,7 +291,7 @@ describe('our own downloads have nothing under "Not checked"', () => {
   async function listUnchecked(texts: Files): Promise<readonly unknown[]> {
     const files = Object.entries(texts).map(([name, text]) => ({ name, text }))
     const definitions = (await listClustersInFiles(files)).flatMap(
-      (cluster) => findInstallerOfCluster(cluster, files) ?? [],
+      (cluster) => findInstallerInRepository(cluster, files) ?? [],
     )
     expect(definitions).not.toEqual([])
     return definitions.flatMap((definition) => {

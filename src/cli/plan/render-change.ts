@@ -2,7 +2,7 @@ import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
 import { type Config, defaultConfig, type LoadedChart, type Path } from '../../core/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
-  collectFindingsForReport,
+  collectAddedFindings,
   type PlanReportWarning,
   renderReleaseWithExactChart,
 } from '../../core/operate/plan/plan.ts'
@@ -86,7 +86,7 @@ function lintChange(
     chart,
     getLintEnvironment: createCliDeriveOptions,
   }
-  const { errors, warnings } = collectFindingsForReport(lintInput, newRendering)
+  const { errors, warnings } = collectAddedFindings(lintInput, newRendering)
   // The first path of a finding is its most relevant one.
   const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
   return { invalidPaths, warnings }

@@ -35,7 +35,7 @@ export interface ValuesFileFacts {
    * `controlPlane.statefulSet.resources` becomes
    * `controlPlane.backingStore.etcd.deploy.statefulSet.resources`.
    */
-  readonly findEquivalentPath: (path: string) => string | null
+  readonly findPathInFaultyComponent: (path: string) => string | null
 }
 
 /** What the chart makes of the values file: the effective values, manifests and findings. */
@@ -60,7 +60,7 @@ export function collectValuesFileFacts(investigation: ProblemInvestigation): Val
       getErrorLine(investigation),
     ),
     ruleIdsOfConfirmedCauses: values && analysis ? listViolatedRuleIds(problemDetails, values, analysis) : [],
-    findEquivalentPath: (path) => adaptPathToFaultyComponent(path, investigation),
+    findPathInFaultyComponent: (path) => adaptPathToFaultyComponent(path, investigation),
   }
 }
 

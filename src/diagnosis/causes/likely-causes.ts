@@ -67,10 +67,10 @@ export function rankPossibleCauses(
 
 /** Checks whether the pasted text allows the cause at all. */
 function canExplainProblem(cause: Cause, details: ProblemDetails): boolean {
-  const { problem, nearbyText } = details
+  const { problem, searchText } = details
   if (!fitsFailedDnsLookup(cause, details)) return false
   const { excludingPatterns = [] } = cause
-  if (excludingPatterns.some((pattern) => pattern.test(nearbyText))) return false
+  if (excludingPatterns.some((pattern) => pattern.test(searchText))) return false
   // A cause may have `supportingPatterns`, which match its typical lines. If the text lacks these lines, most
   // causes only get a lower score. But a known defect of the chart is ruled out.
   if (cause.requiredChartDefect && arePatternsMissing(cause, details)) return false

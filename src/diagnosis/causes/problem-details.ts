@@ -14,7 +14,7 @@ export interface ProblemDetails {
   /** A symptom, together with its `subject`: the Kubernetes object that has the symptom. */
   readonly problem: ObservedProblem
   /** The text in which clues are searched: the whole pasted text, or only a part of a very long log. */
-  readonly nearbyText: string
+  readonly searchText: string
   /** The setting that the error message names. */
   readonly settingPath: Path | null
   /** The chart versions that have this setting, if only some do: "from 0.24 on". */
@@ -61,7 +61,7 @@ export function collectProblemDetails(
   const mayBeVersionMismatch = symptom.causes?.some((cause) => cause.isVersionMismatch)
   return {
     problem,
-    nearbyText: searchText,
+    searchText,
     settingPath,
     settingVersionRange:
       settingPath && mayBeVersionMismatch

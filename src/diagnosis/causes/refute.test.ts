@@ -15,7 +15,7 @@ const noFile: ValuesFileFacts = {
   chartVersion: null,
   doRolesGrantPermission: null,
   ruleIdsOfConfirmedCauses: [],
-  findEquivalentPath: (path) => path,
+  findPathInFaultyComponent: (path) => path,
 }
 
 /** A value that meets a condition, and one that does not. */
@@ -92,7 +92,7 @@ function shownBy(symptom: Symptom, index: number): ProblemDetails {
   }
   return {
     problem: problem as ProblemDetails['problem'],
-    nearbyText: 'shown',
+    searchText: 'shown',
     settingPath: null,
     settingVersionRange: 'from 0.24 on',
     failedDnsLookup: null,

@@ -30,7 +30,7 @@ function isIrrelevantToFaultyComponent(cause: Cause, fileFacts: ValuesFileFacts)
   // vCluster, which can affect any component.
   if (cause.appliesToComponents || cause.requiredChartDefect) return false
   const paths = listSettingsOfCause(cause)
-  const hasEquivalentSetting = (path: string): boolean => fileFacts.findEquivalentPath(path) !== null
+  const hasEquivalentSetting = (path: string): boolean => fileFacts.findPathInFaultyComponent(path) !== null
   return paths.length > 0 && !paths.some(hasEquivalentSetting)
 }
 
@@ -38,7 +38,7 @@ function isRefutedByValues({ requiredConditions = [] }: Cause, fileFacts: Values
   const overrides = fileFacts.values
   if (overrides === null) return false
   // Each condition gets the path of the equivalent setting. A condition without an equivalent is dropped.
-  const conditions = adaptConditionPaths(requiredConditions, fileFacts.findEquivalentPath)
+  const conditions = adaptConditionPaths(requiredConditions, fileFacts.findPathInFaultyComponent)
   return conditions.some((condition) => contradictsValues(condition, overrides, fileFacts.effectiveValues))
 }
 

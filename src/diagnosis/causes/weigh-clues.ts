@@ -98,8 +98,8 @@ function findPatternsClue(cause: Cause, details: ProblemDetails): Clue | null {
 }
 
 /** Checks whether the cause has `supportingPatterns`, but none of them matches the text. */
-export function arePatternsMissing({ supportingPatterns }: Cause, { nearbyText }: ProblemDetails): boolean {
-  return supportingPatterns !== undefined && !supportingPatterns.some((pattern) => pattern.test(nearbyText))
+export function arePatternsMissing({ supportingPatterns }: Cause, { searchText }: ProblemDetails): boolean {
+  return supportingPatterns !== undefined && !supportingPatterns.some((pattern) => pattern.test(searchText))
 }
 
 /** Checks whether the message names a setting that some chart versions have and others lack. */
@@ -157,7 +157,7 @@ function listCluesInFile(cause: Cause, fileFacts: ValuesFileFacts): readonly Clu
 function findValuesClue(cause: Cause, fileFacts: ValuesFileFacts): Clue | null {
   // The conditions usually name settings of the control plane. If etcd is faulty, for example, they are
   // changed to the same settings of etcd.
-  const allConditions = adaptConditionPaths(listValueConditions(cause), fileFacts.findEquivalentPath)
+  const allConditions = adaptConditionPaths(listValueConditions(cause), fileFacts.findPathInFaultyComponent)
   const overrides = fileFacts.values
   if (!overrides || allConditions.length === 0) return null
   if (meetsSettingConditions(allConditions, overrides)) return 'valuesMeetConditions'

@@ -3,7 +3,7 @@ import { type JsonObject, loadCatalog } from '../../core/index.ts'
 import { formatGitPatch } from './describe-edits.ts'
 import { application, filesOf, helmCommand, logs, release, type Texts, twoTeams } from './files.fixture.ts'
 import { isUnsafeFileName } from './values-places.ts'
-import { updateFileValuesToOverrides, type DesiredClusterState, computeEditedFiles } from './write-back.ts'
+import { computeNewFileValues, type DesiredClusterState, computeEditedFiles } from './write-back.ts'
 
 type Wanted = Omit<DesiredClusterState, 'label'>
 
@@ -249,9 +249,7 @@ test('lines that repeat a default stay, unless the form has changed them', async
   const catalog = await loadCatalog('0.35')
   assert(catalog)
   const written = { ...logs('console'), sync: {}, telemetry: { enabled: true, machineID: 'a' } }
-  expect(
-    updateFileValuesToOverrides(written, { catalog, overrides: { telemetry: { enabled: false } } }),
-  ).toEqual({
+  expect(computeNewFileValues(written, { catalog, overrides: { telemetry: { enabled: false } } })).toEqual({
     ...logs('console'),
     sync: {},
     telemetry: { enabled: false },

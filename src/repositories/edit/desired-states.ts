@@ -4,7 +4,7 @@ import { isSameJson, type JsonObject } from '../../core/index.ts'
 import type { Plan, PlanInput } from '../../core/operate/plan/plan.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
-import { type DesiredClusterState, listClustersInFiles, updateFileValuesToOverrides } from './write-back.ts'
+import { type DesiredClusterState, listClustersInFiles, computeNewFileValues } from './write-back.ts'
 
 // A plan consists of one or more upgrades. This file derives what the user's files must contain after each
 // upgrade.
@@ -63,7 +63,7 @@ export function computeValuesToWrite(
   // can: for an upgrade that reaches the goal of the plan.
   const overridesInForm = planInput.config.overrides
   const overrides = isGoalOfPlan(upgradedRelease, planInput) ? overridesInForm : upgradedRelease.overrides
-  return updateFileValuesToOverrides(valuesInFiles, { overrides, catalog: upgradedRelease.catalog })
+  return computeNewFileValues(valuesInFiles, { overrides, catalog: upgradedRelease.catalog })
 }
 
 /** Checks whether a release is the one that the form describes, and not just a step on the way there. */

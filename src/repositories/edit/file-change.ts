@@ -62,7 +62,7 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
   const draftPlans = await planEachCluster(request, cluster, relativesToChange)
   const writtenUpgrades = await writeUpgrades(request, draftPlans, {
     // If the user has not included the relatives but could, the instructions may suggest that.
-    canIncludeRelatives: canChangeRelatives && !request.includesRelatives,
+    canIncludeOtherClusters: canChangeRelatives && !request.includesRelatives,
   })
   const clusterPlans = await planAgainWithPatches(request, draftPlans, writtenUpgrades)
   return {

@@ -201,7 +201,7 @@ export async function createEditTasks(
  * settings that repeat a chart default. If the files already have such a setting, it is kept, so that its
  * line is not deleted.
  */
-export function updateFileValuesToOverrides(
+export function computeNewFileValues(
   valuesInFiles: JsonObject,
   { overrides, catalog }: Pick<RenderedRelease, 'overrides' | 'catalog'>,
 ): JsonObject {

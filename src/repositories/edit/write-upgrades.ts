@@ -54,7 +54,7 @@ interface WriteOptions {
   /**
    * Whether the user could extend the change to the other virtual clusters that share a file with this one.
    */
-  readonly canIncludeRelatives: boolean
+  readonly canIncludeOtherClusters: boolean
 }
 
 /** What is the same for all upgrades of a change. */
@@ -83,10 +83,10 @@ interface WriteProgress {
 export async function writeUpgrades(
   request: WriteRequest,
   clusterPlans: readonly ClusterUpgradePlan[],
-  { canIncludeRelatives }: WriteOptions,
+  { canIncludeOtherClusters }: WriteOptions,
 ): Promise<WrittenUpgrades> {
   const upgrades = mergeOrderedLists(clusterPlans.map(({ plan }) => plan.upgrades))
-  const context: WriteContext = { request, clusterPlans, upgrades, canIncludeRelatives }
+  const context: WriteContext = { request, clusterPlans, upgrades, canIncludeOtherClusters }
   const progress: WriteProgress = {
     patchedFiles: request.files,
     manualInstructions: [],
@@ -117,7 +117,7 @@ async function addManualInstructions(
   context: WriteContext,
 ): Promise<void> {
   const instructions = await listUpgradeInstructions(draft)
-  if (context.canIncludeRelatives && isBlockedBySharedFile(draft)) {
+  if (context.canIncludeOtherClusters && isBlockedBySharedFile(draft)) {
     // The edit would also change other virtual clusters. The page has a choice that allows this.
     instructions.push(t`To change the others too, choose All at the top of Apply.`)
   }

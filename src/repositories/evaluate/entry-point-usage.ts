@@ -76,7 +76,7 @@ export function guessEntryPointUsage(runs: readonly EntryPointRun[]): EntryPoint
  * Checks whether a run shows that the repository selects what gets installed, by means of Flux, Kustomize or
  * Argo CD.
  */
-export function doesRunDefineInstallation(run: EntryPointRun): boolean {
+export function doesRunSelectWhatIsInstalled(run: EntryPointRun): boolean {
   const { kind } = run.entryPoint
   const startsAtFlux = kind === 'flux-bootstrap' || kind === 'flux-self-applying'
   const startsAtKustomize = kind === 'kustomize-folder'

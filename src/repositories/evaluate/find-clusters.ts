@@ -1,7 +1,7 @@
 import { isArgoObject } from './argo/index.ts'
 import { findClustersOfAllWrapperCharts } from './argo/wrapper-charts.ts'
 import { type EntryPointRun, runIndependentEntryPoints } from './entry-point-runs.ts'
-import { doesRunDefineInstallation, guessEntryPointUsage } from './entry-point-usage.ts'
+import { doesRunSelectWhatIsInstalled, guessEntryPointUsage } from './entry-point-usage.ts'
 import { type ClusterInstallation, isInstallerObject } from './simulate-apply.ts'
 import type { Repository } from './repository.ts'
 import type { TracedCluster } from './traced-cluster.ts'
@@ -51,7 +51,7 @@ export function findRepositoryClusters(repository: Repository): RepositoryCluste
     clusters: installedClusters,
     unreferencedClusters: omitClustersInstalledByArgo(leftoverClusters, installedClusters),
     appliedFiles: listAppliedFiles(runs),
-    definesWhatIsInstalled: wrapperChartClusters.length > 0 || runs.some(doesRunDefineInstallation),
+    definesWhatIsInstalled: wrapperChartClusters.length > 0 || runs.some(doesRunSelectWhatIsInstalled),
   }
 }
 

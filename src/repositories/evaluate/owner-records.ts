@@ -9,7 +9,7 @@ import {
 } from './installer-tasks.ts'
 import { addClusterOwners, describeGitOpsOwners } from './ownership.ts'
 import { metadataNamePath } from './repository.ts'
-import type { TracedOwner, TracedCluster } from './traced-cluster.ts'
+import type { TracedObjectWithSources, TracedCluster } from './traced-cluster.ts'
 import { createTracedFieldReader } from './traced-fields.ts'
 import { getStringOrEmpty, type TracedMap } from './traced.ts'
 
@@ -78,8 +78,8 @@ export class OwnerRecords {
    * Lists the owners of what a task installs, the nearest first. Each comes with the Flux sources that it
    * refers to, such as a GitRepository.
    */
-  private listWholeOwners(task: InstallerTask): readonly TracedOwner[] {
-    const owners: TracedOwner[] = []
+  private listWholeOwners(task: InstallerTask): readonly TracedObjectWithSources[] {
+    const owners: TracedObjectWithSources[] = []
     for (const ancestor of listTaskAndAncestors(task)) {
       const application = findGeneratedApplication(ancestor)
       if (application) owners.push({ object: application, sources: [] })

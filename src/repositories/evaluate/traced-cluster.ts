@@ -1,5 +1,5 @@
 import type { ReleaseOwner, InstallerId } from '../../core/index.ts'
-import type { ImportNote, InstalledBy, ReleaseDeclaration } from '../../core/exchange/import/result.ts'
+import type { ImportNote, InstalledBy, ReleaseDefinition } from '../../core/exchange/import/result.ts'
 import type { ObjectFieldReader } from '../../core/exchange/import/object-fields.ts'
 import type { JsonObject, Path } from '../../core/text/json.ts'
 import {
@@ -31,7 +31,7 @@ export interface GitOpsOwner extends ReleaseOwner {
 }
 
 /** An owner in full, as traced values. This form tells on which line each field of the owner is set. */
-export interface TracedOwner {
+export interface TracedObjectWithSources {
   /** The whole owner, as Flux or Argo CD applies it. */
   readonly object: TracedMap
   /** The Flux sources that the owner refers to, such as a GitRepository. */
@@ -44,7 +44,7 @@ export interface TracedOwner {
 
 /** The Terraform block or Helmfile entry of a release. */
 interface InstallingBlock {
-  readonly definition: ReleaseDeclaration
+  readonly definition: ReleaseDefinition
   readonly file: string
   /**
    * The call of the Terraform module that contains the block; null if there is no call. Its `line` is counted
@@ -118,7 +118,7 @@ export interface TracedCluster {
   /** The chain of owners, in short form. */
   readonly gitOpsOwners?: readonly GitOpsOwner[]
   /** The same chain, in full. */
-  readonly tracedOwners?: readonly TracedOwner[]
+  readonly tracedOwners?: readonly TracedObjectWithSources[]
   /** The Namespace object of the cluster, if one of the objects in the repository applies that Namespace. */
   readonly namespaceObject?: { readonly fields: ObjectFieldReader; readonly owner: GitOpsOwner } | undefined
   /**

@@ -4,7 +4,7 @@ import { getDefaultInstallerFileName } from '../../core/operate/plan/plan.ts'
 import { findRunningClusterInFiles } from '../edit/find-source.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import { compareInstallers } from './compare-installers.ts'
-import { findInstallerOfCluster } from './find-definition.ts'
+import { findInstallerInRepository } from './find-definition.ts'
 import type { InstallerReport } from './installer-report.ts'
 
 // Checks the fields of a release's installer, such as a Flux HelmRelease, for the virtual cluster that is
@@ -31,7 +31,7 @@ export async function checkRunningInstaller(
     const cluster = await findRunningClusterInFiles(files, config)
     if (!cluster) continue
     // The form edits only the values and the version, so both sides have the same installer.
-    const definition = findInstallerOfCluster(cluster, files)
+    const definition = findInstallerInRepository(cluster, files)
     return compareInstallers(
       { definition, version: runningRelease.catalog.chartVersion, values: runningRelease.overrides },
       { definition, version: newRelease.catalog.chartVersion, values: newRelease.overrides },

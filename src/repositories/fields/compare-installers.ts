@@ -3,7 +3,7 @@ import { reportChangesAroundRelease } from './compare-owners.ts'
 import { reportDangerousFluxFields } from './evaluate-flux.ts'
 import { type InstallerFieldPair, pairInstallerFields } from './field-pairs.ts'
 import type { InstallerComparison, InstallerInput } from './installer-comparison.ts'
-import type { InstallerDefinition, InstallerField } from './installer-object.ts'
+import type { InstallerWithObjects, InstallerField } from './installer-object.ts'
 import {
   emptyInstallerReport,
   type InstallerChange,
@@ -71,7 +71,7 @@ export function compareInstallersInRepository(
  */
 function listUnchangedUncheckedFields(
   fieldPairs: readonly InstallerFieldPair[],
-  installer: InstallerDefinition,
+  installer: InstallerWithObjects,
 ): readonly UncheckedField[] {
   return fieldPairs
     .filter(({ field, isChanged }) => !isChanged && field.role === 'unchecked')
@@ -138,8 +138,8 @@ function formatFirstValue([firstOccurrence]: readonly InstallerField[]): string 
 
 /** Reports that the old tool no longer installs the release. `newInstaller` is null if no other tool does. */
 function reportToolReplacedOrRemoved(
-  oldInstaller: InstallerDefinition,
-  newInstaller: InstallerDefinition | null,
+  oldInstaller: InstallerWithObjects,
+  newInstaller: InstallerWithObjects | null,
 ): InstallerChange {
   const shownInstaller = newInstaller ?? oldInstaller
   const [object] = shownInstaller.objects

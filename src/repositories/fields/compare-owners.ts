@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import type { InstallerComparison } from './installer-comparison.ts'
-import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
+import type { InstallerWithObjects, InstallerObject } from './installer-object.ts'
 import {
   createEffectVerdict,
   type InstallerChange,
@@ -108,9 +108,9 @@ function judgeLostOwner(owner: InstallerObject, { predictOwnerLoss }: InstallerC
 /** Reports each source that is gone, although the object that referred to the source is still there. */
 function reportLostSources({ before, after }: InstallerComparison): readonly InstallerChange[] {
   const remainingKeys = new Set(after.definition.objects.map(({ pairingKey }) => pairingKey))
-  const isLostSource = ({ pairingKey, kind, referringField }: InstallerObject): boolean => {
+  const isLostSource = ({ pairingKey, kind, referencedBy }: InstallerObject): boolean => {
     // A source is an object to which another object refers, as a HelmRelease refers to its HelmRepository.
-    const referringObjectKey = referringField?.key
+    const referringObjectKey = referencedBy?.key
     if (referringObjectKey === undefined) return false
     // A HelmChart may be gone because the HelmRelease now names the chart itself. That is reported elsewhere,
     // as a change of the HelmRelease.
@@ -145,7 +145,7 @@ function reportChangedAddress({ before, after }: InstallerComparison): readonly 
 }
 
 /** Returns the parts of a Terraform address, such as `['module.tenants', 'helm_release.shop']`. */
-function listAddressParts({ objects }: InstallerDefinition): readonly string[] {
+function listAddressParts({ objects }: InstallerWithObjects): readonly string[] {
   // The objects are the release's block, the modules around it, and its provider, which is no part of an
   // address.
   const innermostFirst = objects.filter(({ kind }) => kind !== 'provider')
@@ -185,7 +185,7 @@ function hasAddressPart(address: string, part: string): boolean {
 function locateObject(
   aspect: 'owner' | 'source' | 'address',
   object: InstallerObject,
-  { getFileName }: InstallerDefinition,
+  { getFileName }: InstallerWithObjects,
 ): Pick<InstallerChange, 'field' | 'object' | 'file' | 'line'> {
   const { file, line } = object.content.location
   return { field: aspect, object: formatInstallerObjectName(object), file: getFileName(file), line }

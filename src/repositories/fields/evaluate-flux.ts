@@ -15,7 +15,7 @@ import {
 } from './flux-fields.ts'
 import { checkPostBuild } from './flux-post-build.ts'
 import type { InstallerComparison, InstallerInput } from './installer-comparison.ts'
-import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
+import type { InstallerWithObjects, InstallerObject } from './installer-object.ts'
 import {
   createEffectVerdict,
   type InstallerChange,
@@ -94,7 +94,7 @@ function hasFluxObjectsForOneSideOnly({ before, after }: InstallerComparison): b
   return before.definition === after.definition
 }
 
-function findChartField({ objects }: InstallerDefinition): ChartField | null {
+function findChartField({ objects }: InstallerWithObjects): ChartField | null {
   for (const object of objects) {
     const path = findPathOfChartAddress(object)
     if (!path) continue
@@ -143,7 +143,7 @@ function getChartName(address: string): string {
 function judgeNewChartName(
   oldAddress: string,
   newAddress: string,
-  definition: InstallerDefinition,
+  definition: InstallerWithObjects,
 ): Verdict | null {
   const strategy = readHelmReleaseField(definition, ['spec', 'upgrade', 'chartNameChangeStrategy'])
   if (strategy !== 'InPlaceUpdate') return createEffectVerdict('chart-renamed')
@@ -173,7 +173,7 @@ function checkRemediation(comparison: InstallerComparison): InstallerChange | nu
   )
 }
 
-function uninstallsAfterFailure(definition: InstallerDefinition): boolean {
+function uninstallsAfterFailure(definition: InstallerWithObjects): boolean {
   const readRemediation = (key: string): string => readHelmReleaseField(definition, [...remediationPath, key])
   if (readRemediation('strategy') !== 'uninstall') return false
   const upgradeStrategy = readHelmReleaseField(definition, ['spec', 'upgrade', 'strategy', 'name'])
@@ -224,7 +224,7 @@ function judgePreservedValues(comparison: InstallerComparison): Verdict | null {
   )
 }
 
-function preservesValues({ tool, objects }: InstallerDefinition): boolean {
+function preservesValues({ tool, objects }: InstallerWithObjects): boolean {
   return tool === 'Flux' && isTracedTrue(objects[0].content, preserveValuesPath)
 }
 

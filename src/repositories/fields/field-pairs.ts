@@ -1,6 +1,6 @@
 import { groupItems } from '../../core/text/values/group-by.ts'
 import {
-  type InstallerDefinition,
+  type InstallerWithObjects,
   type InstallerField,
   listInstallerFields,
   serialiseValue,
@@ -29,8 +29,8 @@ const archiveVersionPattern = /-v?\d[\w.+-]*\.tgz"$/
 
 /** Lists the fields of the new installer, followed by those that only the old installer has. */
 export function pairInstallerFields(
-  oldInstaller: InstallerDefinition,
-  newInstaller: InstallerDefinition,
+  oldInstaller: InstallerWithObjects,
+  newInstaller: InstallerWithObjects,
 ): readonly InstallerFieldPair[] {
   const oldOccurrencesByKey = groupOccurrences(oldInstaller)
   const newOccurrencesByKey = groupOccurrences(newInstaller)
@@ -50,7 +50,7 @@ export function pairInstallerFields(
  * Groups the fields of an installer by their object and path. `pairingKey` identifies the object that has the
  * field, and is the same before and after the change.
  */
-function groupOccurrences(installer: InstallerDefinition): ReadonlyMap<string, readonly InstallerField[]> {
+function groupOccurrences(installer: InstallerWithObjects): ReadonlyMap<string, readonly InstallerField[]> {
   return groupItems(
     listInstallerFields(installer),
     ({ object, dottedPath }) => `${object.pairingKey}\n${dottedPath}`,

@@ -1,5 +1,5 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import type { ReleaseDeclaration } from '../../core/exchange/import/result.ts'
+import type { ReleaseDefinition } from '../../core/exchange/import/result.ts'
 import { readDocuments } from '../../core/exchange/import/read-documents.ts'
 import type { Path } from '../../core/text/json.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
@@ -11,7 +11,7 @@ import { isTracedMap, type TracedMap } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import { collectHelmfileSections } from './helmfile-sections.ts'
-import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
+import type { InstallerWithObjects, InstallerObject } from './installer-object.ts'
 import { convertToInstallerObjects, readInstallerObjectsInDocument } from './kubernetes-objects.ts'
 import { collectTerraformBlocks, type TerraformCall } from './terraform-blocks.ts'
 
@@ -24,7 +24,7 @@ import { collectTerraformBlocks, type TerraformCall } from './terraform-blocks.t
 //
 // A "traced" value is one that knows its file and line.
 
-type ToolAndObjects = Omit<InstallerDefinition, 'isWholeFolderEvaluated' | 'getFileName'>
+type ToolAndObjects = Omit<InstallerWithObjects, 'isWholeFolderEvaluated' | 'getFileName'>
 
 /** The files that may belong to the installer of a release. */
 interface ReleaseFiles {
@@ -42,14 +42,14 @@ interface ReleaseFiles {
  * Finds the installer of one of the many virtual clusters in a repository. Returns null unless the tool is
  * Flux, Argo CD, Terraform or Helmfile.
  */
-export function findInstallerOfCluster(
+export function findInstallerInRepository(
   {
     file,
     importedRelease,
     tracedCluster,
   }: Pick<ImportedCluster, 'file' | 'importedRelease' | 'tracedCluster'>,
   allFiles: readonly NamedFile[],
-): InstallerDefinition | null {
+): InstallerWithObjects | null {
   // `tracedCluster` is the result of evaluating the whole folder, as Flux or Terraform would. Without it, the
   // cluster was imported from a single file, so only that file can have its Flux sources.
   if (!tracedCluster) {
@@ -75,10 +75,10 @@ export function findInstallerOfCluster(
  * Finds the installer of a release if all given files belong to this one release, as in the `plan` command.
  * Any of the files can then have its Flux sources.
  */
-export function findInstallerOfImportedRelease(
+export function findInstallerOfOnlyRelease(
   { definition }: Pick<ImportedRelease, 'definition'>,
   allFiles: readonly NamedFile[],
-): InstallerDefinition | null {
+): InstallerWithObjects | null {
   if (!definition) return null
   // The release definition names its file only if several files were imported.
   const definingFile = allFiles.find(({ name }) => name === definition.file) ?? allFiles[0]
@@ -94,7 +94,7 @@ export function findInstallerOfImportedRelease(
 function convertOwnersToInstaller({
   tracedOwners = [],
   getFile,
-}: TracedClusterWithFiles): InstallerDefinition | null {
+}: TracedClusterWithFiles): InstallerWithObjects | null {
   const toolAndObjects = identifyFluxOrArgoCd(convertToInstallerObjects(tracedOwners))
   // The objects refer to each file by its path in the repository. Messages need the name that the user knows.
   const getFileName = (filePath: string): string => getFile(filePath).name
@@ -103,10 +103,10 @@ function convertOwnersToInstaller({
 
 /** Builds the installer by reading its objects from the files. */
 function readInstaller(
-  definition: ReleaseDeclaration,
+  definition: ReleaseDefinition,
   releaseFiles: ReleaseFiles,
-  { isWholeFolderEvaluated }: Pick<InstallerDefinition, 'isWholeFolderEvaluated'>,
-): InstallerDefinition | null {
+  { isWholeFolderEvaluated }: Pick<InstallerWithObjects, 'isWholeFolderEvaluated'>,
+): InstallerWithObjects | null {
   const toolAndObjects = readToolAndObjects(definition, releaseFiles)
   // Objects that we read here already refer to each file by the name that the user knows.
   return toolAndObjects && { ...toolAndObjects, isWholeFolderEvaluated, getFileName: (fileName) => fileName }
@@ -152,7 +152,7 @@ const parseFileAsMaps = memoizePerObject(({ name, text }: NamedFile): readonly T
 
 /** Reads the objects that belong to a release definition from the files. */
 function readToolAndObjects(
-  definition: ReleaseDeclaration,
+  definition: ReleaseDefinition,
   releaseFiles: ReleaseFiles,
 ): ToolAndObjects | null {
   const { definingFile, allFiles, fluxSourceFiles, moduleCall = null } = releaseFiles

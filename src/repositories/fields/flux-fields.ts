@@ -3,7 +3,7 @@ import type { Path } from '../../core/text/json.ts'
 import { isSameJson } from '../../core/text/values/tree.ts'
 import { getStringOrEmpty, getTracedValue } from '../evaluate/traced.ts'
 import type { InstallerComparison } from './installer-comparison.ts'
-import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
+import type { InstallerWithObjects, InstallerObject } from './installer-object.ts'
 import { type InstallerChange, locateField, type Verdict } from './installer-report.ts'
 
 // Helpers for the checks that compare the Flux objects of a release before and after a change. They read
@@ -19,7 +19,7 @@ export interface FluxField {
 interface JudgedField {
   readonly field: FluxField
   /** The installer that has the field's object. */
-  readonly installer: InstallerDefinition
+  readonly installer: InstallerWithObjects
   readonly oldText: string
   readonly newText: string
   readonly verdict: Verdict
@@ -33,7 +33,7 @@ export function triggersHelmUpgrade({ before, after }: InstallerComparison): boo
 }
 
 /** Returns a field of the HelmRelease as text, which is empty if the field is not set. */
-export function readHelmReleaseField(installer: InstallerDefinition, path: Path): string {
+export function readHelmReleaseField(installer: InstallerWithObjects, path: Path): string {
   const [helmRelease] = installer.objects
   return getStringOrEmpty(helmRelease.content, path)
 }

@@ -9,7 +9,7 @@ import {
   triggersHelmUpgrade,
 } from './flux-fields.ts'
 import type { InstallerComparison } from './installer-comparison.ts'
-import { type InstallerDefinition, type InstallerObject, serialiseValue } from './installer-object.ts'
+import { type InstallerWithObjects, type InstallerObject, serialiseValue } from './installer-object.ts'
 import {
   createEffectVerdict,
   createHarmlessVerdict,
@@ -78,7 +78,7 @@ function comparePostBuilds(comparison: InstallerComparison): InstallerChange | n
   })
 }
 
-function findPostBuild({ objects }: InstallerDefinition): PostBuild | null {
+function findPostBuild({ objects }: InstallerWithObjects): PostBuild | null {
   let nearestKustomization: InstallerObject | null = null
   const fieldTexts: string[] = []
   // The objects start at the release, and continue with the objects that apply it.
@@ -117,6 +117,6 @@ function checkRemovedAnnotation(comparison: InstallerComparison): InstallerChang
   return reportHelmReleaseField(comparison, substituteAnnotationPath, verdict)
 }
 
-function isSubstitutionDisabled(definition: InstallerDefinition): boolean {
+function isSubstitutionDisabled(definition: InstallerWithObjects): boolean {
   return readHelmReleaseField(definition, substituteAnnotationPath) === 'disabled'
 }

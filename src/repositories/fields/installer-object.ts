@@ -38,7 +38,7 @@ export interface InstallerObject {
    * Where another object refers to this one. For a HelmRepository, that is the `sourceRef` of the
    * HelmRelease.
    */
-  readonly referringField?: IncomingReference
+  readonly referencedBy?: IncomingReference
 }
 
 /** The place in which a reference to an object is written. */
@@ -50,7 +50,7 @@ interface IncomingReference {
 }
 
 /** Everything that decides how one release is installed. */
-export interface InstallerDefinition {
+export interface InstallerWithObjects {
   readonly tool: 'Flux' | 'Argo CD' | 'Terraform' | 'Helmfile'
   /** The release object comes first. One chain of its owners follows, the nearest owner first. */
   readonly objects: readonly [InstallerObject, ...InstallerObject[]]
@@ -71,7 +71,7 @@ export interface InstallerDefinition {
 type ComparedRole = Exclude<FieldRole, 'harmless' | 'input' | 'folder-input'>
 
 /** Returns the role with which a field is compared, or null if the field needs no comparison. */
-function toComparedRole(role: FieldRole, definition: InstallerDefinition): ComparedRole | null {
+function toComparedRole(role: FieldRole, definition: InstallerWithObjects): ComparedRole | null {
   if (role === 'harmless' || role === 'input') return null
   if (role !== 'folder-input') return role
   // If we have not evaluated the other files, we have to compare the field itself. It then gets the role
@@ -99,7 +99,7 @@ export interface InstallerField {
 }
 
 /** Lists the fields of all objects that must be compared. */
-export function listInstallerFields(definition: InstallerDefinition): readonly InstallerField[] {
+export function listInstallerFields(definition: InstallerWithObjects): readonly InstallerField[] {
   const fields: InstallerField[] = []
   for (const object of definition.objects) {
     // `walkLeaves` descends through the content and the table of roles together. It yields each field that is

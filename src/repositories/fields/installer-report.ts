@@ -4,7 +4,7 @@ import { createEffect, summariseEffect } from '../../core/cluster/changes/effect
 import type { EffectId } from '../../core/cluster/changes/effect-kinds.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
 import type { FileLine } from '../evaluate/traced.ts'
-import type { InstallerDefinition, InstallerField, InstallerObject } from './installer-object.ts'
+import type { InstallerWithObjects, InstallerField, InstallerObject } from './installer-object.ts'
 
 // The report about the fields of a release's installer, such as a Flux HelmRelease or an Argo CD Application,
 // and the functions that format it.
@@ -80,7 +80,7 @@ const maxNameLength = 160
 /** Returns the name of a field, its object, and the file and line in which it is written. */
 export function locateField(
   installerField: Pick<InstallerField, 'object' | 'path' | 'isOptionOrFinalizer' | 'location'>,
-  { getFileName }: InstallerDefinition,
+  { getFileName }: InstallerWithObjects,
 ): FieldLocation {
   const { object, path, isOptionOrFinalizer, location } = installerField
   // The report shows the name of an option or a finalizer as part of the value, and not of the path.

@@ -2,7 +2,7 @@ import { t } from '../../i18n/index.ts'
 import { isChartRenamed } from './evaluate-flux.ts'
 import type { InstallerFieldPair } from './field-pairs.ts'
 import type { InstallerComparison } from './installer-comparison.ts'
-import { type InstallerDefinition, type InstallerField, listInstallerFields } from './installer-object.ts'
+import { type InstallerWithObjects, type InstallerField, listInstallerFields } from './installer-object.ts'
 import {
   createEffectVerdict,
   createHarmlessVerdict,
@@ -57,19 +57,22 @@ export function judgeFieldChange(
 }
 
 /** Checks whether a field names one of the installer's objects, as `sourceRef` names a HelmRepository. */
-function namesKnownObject({ object, dottedPath }: InstallerField, { objects }: InstallerDefinition): boolean {
+function namesKnownObject(
+  { object, dottedPath }: InstallerField,
+  { objects }: InstallerWithObjects,
+): boolean {
   // The HelmRepository records where it is named: in which object (`key`), and at which path (`field`).
-  const references = objects.flatMap(({ referringField }) => referringField ?? [])
+  const references = objects.flatMap(({ referencedBy }) => referencedBy ?? [])
   return references.some(({ key, field }) => key === object.pairingKey && field === dottedPath)
 }
 
-function hasObject({ objects }: InstallerDefinition, { pairingKey }: InstallerField['object']): boolean {
+function hasObject({ objects }: InstallerWithObjects, { pairingKey }: InstallerField['object']): boolean {
   return objects.some((object) => object.pairingKey === pairingKey)
 }
 
 function judgeOriginChange(
   { oldOccurrences, newOccurrences }: InstallerFieldPair,
-  tool: InstallerDefinition['tool'],
+  tool: InstallerWithObjects['tool'],
 ): Verdict | null {
   // The upgrade to chart 0.20 renames `vcluster-k8s` to `vcluster`. Only Flux has a problem with that, and
   // another check reports it.
@@ -97,7 +100,7 @@ function judgeVersionChange({ version, definition }: InstallerComparison['after'
 
 function judgePolicyChange(
   { field, newOccurrences }: InstallerFieldPair,
-  tool: InstallerDefinition['tool'],
+  tool: InstallerWithObjects['tool'],
 ): Verdict {
   if (tool === 'Helmfile' && field.dottedPath === 'installed') {
     // `installed: true` is the default, and does not count as an occurrence. So a new occurrence is always

@@ -1,7 +1,7 @@
 import type { Path } from '../../core/text/json.ts'
 import { ObjectStore } from '../evaluate/flux/object-store.ts'
 import { findSourceReferenceField, listFluxSourceChain } from '../evaluate/flux/referred-sources.ts'
-import type { TracedOwner } from '../evaluate/traced-cluster.ts'
+import type { TracedObjectWithSources } from '../evaluate/traced-cluster.ts'
 import { metadataNamePath, metadataNamespacePath } from '../evaluate/repository.ts'
 import {
   isTracedMap,
@@ -32,7 +32,7 @@ import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
  *   its Flux sources.
  */
 export function convertToInstallerObjects(
-  appliedObjects: readonly TracedOwner[],
+  appliedObjects: readonly TracedObjectWithSources[],
 ): readonly InstallerObject[] {
   const [releaseObject, ...owners] = appliedObjects.filter(({ object }) => isSupportedKind(object))
   if (!releaseObject) return []
@@ -104,7 +104,7 @@ function convertOwner(owner: TracedMap): readonly InstallerObject[] {
 
 /** Returns an object, followed by its Argo CD sources or Flux sources. */
 function convertWithSources(
-  { object, sources: fluxSources, appliedBy }: TracedOwner,
+  { object, sources: fluxSources, appliedBy }: TracedObjectWithSources,
   { isOwner }: { readonly isOwner: boolean },
 ): readonly InstallerObject[] {
   const kind = getKind(object)
@@ -157,7 +157,7 @@ function listChainedFluxSources(
       content: source,
       // The object before a source names it in a field such as `spec.sourceRef`. We record that field, so
       // that the comparison can look at the source itself instead of at its name.
-      referringField: {
+      referencedBy: {
         key: referrer.pairingKey,
         field: findSourceReferenceField(referrer.content)?.join('.') ?? '',
       },

@@ -2,7 +2,7 @@ import type { TerraformDefinition } from '../../core/exchange/import/result.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { getStringOrEmpty } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
-import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
+import type { InstallerWithObjects, InstallerObject } from './installer-object.ts'
 import { terraformFieldRoles } from './tables/terraform.ts'
 import { readTerraformFolder, type TerraformFolder } from './terraform-folders.ts'
 import { buildRemoteModuleBody, parseModuleBlock } from './terraform-module-blocks.ts'
@@ -32,7 +32,7 @@ export interface TerraformCall {
   readonly inputs: JsonObject
 }
 
-type TerraformBlocks = Pick<InstallerDefinition, 'objects' | 'movedAddresses'>
+type TerraformBlocks = Pick<InstallerWithObjects, 'objects' | 'movedAddresses'>
 
 /**
  * Returns the blocks of the release, the call and the provider, as far as they exist. Also returns the
@@ -183,6 +183,6 @@ function findProvider(
     content,
     // With this, a change of the argument that selects the provider does not count by itself. Only the
     // content of the provider matters.
-    referringField: { key: referringBlock.pairingKey, field: referringArgument },
+    referencedBy: { key: referringBlock.pairingKey, field: referringArgument },
   }
 }

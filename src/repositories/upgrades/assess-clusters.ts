@@ -26,7 +26,7 @@ import { type Blocker, type UpgradeOutlook, findUpgradeOutlook } from './next-st
 import type { ImportedCluster } from './imported-cluster.ts'
 import { importClustersInBatches, type ImportBatch } from './import-clusters.ts'
 import { compareInstallers } from '../fields/compare-installers.ts'
-import { findInstallerOfCluster } from '../fields/find-definition.ts'
+import { findInstallerInRepository } from '../fields/find-definition.ts'
 import { emptyInstallerReport, type InstallerReport } from '../fields/installer-report.ts'
 
 // Assesses the virtual clusters of a repository for the upgrade table. For each one, it finds the next safe
@@ -43,7 +43,7 @@ export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
   /** `0.35.3`, or `0.35` if the file has a range; null if it has none. */
   readonly version: string | null
   /** The chart version, if only the "header" gives it: the comment at the top of the values file. */
-  readonly versionFromComment?: string | undefined
+  readonly versionFromHeader?: string | undefined
   /** Whether the chart version still gets updates from its makers. */
   readonly support: SupportStatus | null
   /**
@@ -216,7 +216,7 @@ export async function assessCluster(
     releaseIdInFile: cluster.releaseIdInFile,
     installerTool: importedRelease.installer?.tool ?? null,
     version: cluster.version,
-    versionFromComment: getVersionKnownOnlyFromHeader(importedRelease),
+    versionFromHeader: getVersionKnownOnlyFromHeader(importedRelease),
     support:
       chartMinor === null
         ? null
@@ -348,7 +348,7 @@ function checkInstallerFields(
   nextUpgrade: UpgradeOutlook['nextUpgrade'],
   files: readonly NamedFile[],
 ): InstallerReport {
-  const definition = findInstallerOfCluster({ file, importedRelease, tracedCluster }, files)
+  const definition = findInstallerInRepository({ file, importedRelease, tracedCluster }, files)
   if (!nextUpgrade) return emptyInstallerReport
   // The installer is the same on both sides. Only the version and the values change.
   const before = { definition, version, values: importedRelease.values }

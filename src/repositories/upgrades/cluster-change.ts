@@ -8,7 +8,7 @@ import {
 } from '../edit/describe-edits.ts'
 import { findVersionLine } from '../edit/line-edits.ts'
 import {
-  updateFileValuesToOverrides,
+  computeNewFileValues,
   type DesiredClusterState,
   computeEditedFiles,
   type EditedFilesResult,
@@ -132,10 +132,10 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
  * which edits the user must make by hand, and which other releases the edits also change.
  */
 function listMarkdownNotes(cluster: UpgradableCluster, editResult: EditedFilesResult): readonly string[] {
-  const { versionFromComment } = cluster
+  const { versionFromHeader } = cluster
   const { otherChangedReleases } = editResult
   const notes: string[] = []
-  if (versionFromComment) notes.push(describeVersionFromHeader(versionFromComment))
+  if (versionFromHeader) notes.push(describeVersionFromHeader(versionFromHeader))
   notes.push(...listNotesOnManualEdits(cluster, editResult))
   if (otherChangedReleases.length > 0)
     notes.push(escapeMarkdownText(describeOtherChangedReleases(otherChangedReleases)))
@@ -207,7 +207,7 @@ function toDesiredState({
   // The upgrade's values omit settings that repeat a chart default. If the files have such a setting, the new
   // values of the files keep it, so that its line is not deleted.
   const valuesInFiles = importedRelease.values
-  const values = updateFileValuesToOverrides(valuesInFiles, {
+  const values = computeNewFileValues(valuesInFiles, {
     overrides: nextUpgrade.values,
     catalog: nextUpgrade.to.catalog,
   })

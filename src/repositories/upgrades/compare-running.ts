@@ -114,7 +114,7 @@ function reassessClustersWithVersionComment(
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
   return Promise.all(
-    clusters.map(async (cluster) => (cluster.versionFromComment ? assessCluster(cluster, options) : cluster)),
+    clusters.map(async (cluster) => (cluster.versionFromHeader ? assessCluster(cluster, options) : cluster)),
   )
 }
 

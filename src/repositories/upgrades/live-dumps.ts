@@ -85,7 +85,7 @@ async function applyVersionOfDump(
   if (!runningVersion) return cluster
   // The live dump shows that something has installed the cluster, even if we found no installer.
   const installedCluster = clearMissingInstaller(cluster)
-  const hasReliableVersion = cluster.version !== null && !cluster.versionFromComment
+  const hasReliableVersion = cluster.version !== null && !cluster.versionFromHeader
   if (!hasReliableVersion)
     return assessCluster(installedCluster, { ...options, fallbackChartVersion: runningVersion })
   const unknownHealth = null

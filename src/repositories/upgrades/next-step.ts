@@ -3,7 +3,7 @@ import { t } from '../../i18n/index.ts'
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
 import { getCatalogOfExactVersion, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
 import {
-  migrateRunningOverrides,
+  migrateOlderOverrides,
   isEtcdTooOld,
   describeSettingMove,
   buildPreviousRelease,
@@ -275,7 +275,7 @@ function convertK3sValues(runningValues: JsonObject, { catalog }: LoadedChart): 
     needsDecision: true,
   }
   // Unlike `migrateValues`, this function also drops `controlPlane.distro.k3s`.
-  const { values } = migrateRunningOverrides(runningValues, catalog)
+  const { values } = migrateOlderOverrides(runningValues, catalog)
   return { values, blockers: [blocker] }
 }
 

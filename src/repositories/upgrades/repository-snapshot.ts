@@ -6,8 +6,8 @@ import {
   toPlainJson,
 } from '../evaluate/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
-import { findInstallerOfCluster } from '../fields/find-definition.ts'
-import type { InstallerDefinition } from '../fields/installer-object.ts'
+import { findInstallerInRepository } from '../fields/find-definition.ts'
+import type { InstallerWithObjects } from '../fields/installer-object.ts'
 import type { NamedFile } from './identify.ts'
 import { type ReleaseIdentity, getReleaseIdentity } from './identity.ts'
 import type { ImportProblem } from './import-problems.ts'
@@ -65,7 +65,7 @@ export interface ClusterSnapshot {
   readonly version: string | null
   readonly values: JsonObject
   /** The objects or blocks that install the cluster; null for scripts and plain values files. */
-  readonly definition: InstallerDefinition | null
+  readonly definition: InstallerWithObjects | null
   /** The encrypted texts among the values, by the name of their source, such as a Secret. */
   readonly encryptedTexts: ReadonlyMap<string, string>
   /** The sources of values that we cannot read, such as `Secret audit, key values.yaml`. */
@@ -144,7 +144,7 @@ function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryCont
     filePath,
     importedRelease,
     isInstallerFound,
-    definition: findInstallerOfCluster(cluster, context.files),
+    definition: findInstallerInRepository(cluster, context.files),
     isNamespacePrunable: isNamespacePrunable(cluster, context),
     unevaluatedInputs: selectUnevaluatedInputs(cluster, context),
   }

@@ -156,7 +156,7 @@ function handleAnswer(config: Config, action: AnswerAction, environment: ActionE
   const { question, answer } = resolveQuestionAndAnswer(config, action)
   const formState = buildFormState(config, environment)
   const isRestoringCurrentAnswer =
-    question.isAnswerOutdated?.(formState) && question.read(formState) === answer
+    question.areAnswerSettingsEdited?.(formState) && question.read(formState) === answer
   if (isRestoringCurrentAnswer) {
     const rewrittenConfig = question.applyAnswer(formState, answer, environment)
     return updateSetUps(config, rewrittenConfig, environment)

@@ -62,7 +62,7 @@ export interface Question {
    * Checks whether later edits have changed the settings of the current answer. Picking the current answer
    * again normally does nothing. If the answer is outdated, it writes its settings again.
    */
-  readonly isAnswerOutdated?: (formState: FormState) => boolean
+  readonly areAnswerSettingsEdited?: (formState: FormState) => boolean
   /** Lists the charts that must be loaded for an answer, if the current chart is not enough. */
   readonly listRequiredCharts?: (config: Config, answer: string) => readonly string[]
   /**

@@ -2,7 +2,7 @@ import {
   buildFleetInstallSteps,
   type FleetOutput,
   madeUpRelease,
-  insertMadeUpName,
+  replacePlaceholderWithMadeUpName,
   buildFleetOutput,
 } from '../../core/exchange/installers/fleet/index.ts'
 import {
@@ -148,7 +148,10 @@ export function buildFleetGuide(
   // The user may also have typed the placeholder `each-vcluster` into a setting, to mean "the name of the
   // member". Renaming the release does not touch that placeholder. `buildFleetOutput` has replaced the
   // placeholder in the files. For the steps, we replace it here.
-  const memberConfig = { ...renamedConfig, overrides: insertMadeUpName(renamedConfig.overrides) }
+  const memberConfig = {
+    ...renamedConfig,
+    overrides: replacePlaceholderWithMadeUpName(renamedConfig.overrides),
+  }
   const memberSteps = buildMadeUpMemberSteps({ config: memberConfig, catalog }, fleet, request, operations)
   return {
     ...buildFilesOnlyGuide(listFleetFiles(fleet, output, request)),

@@ -60,7 +60,7 @@ export function buildFieldEdits(
  * The page builds a summary of the config by entering the user's values again, and the result must equal the
  * user's overrides exactly. For example, a list with only one flag must not gain the default flags.
  */
-export function buildExactLensEdits(
+export function buildLensEditsOnOverrides(
   field: FieldBinding & Pick<FieldEntry, 'path'>,
   state: FormState,
   value: Json | undefined,

@@ -36,7 +36,7 @@ import {
   switchDeploymentMode,
   switchPlatform,
 } from '../steps/start/start-questions.ts'
-import { allPresets, availablePresetOptions } from '../steps/start/presets.ts'
+import { allPresets, allPresetOptions } from '../steps/start/presets.ts'
 import {
   readSelectedPresetAnswer,
   readSelectedAndOwnValuesAnswers,
@@ -45,7 +45,7 @@ import {
   buildDelegatingQuestion,
   defineEntryQuestion,
   defineQuestion,
-  type DisplayedQuestion,
+  type CompleteQuestion,
 } from './question.ts'
 
 // Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
@@ -133,7 +133,7 @@ const displayByPresetOption = {
 /**
  * The main questions, in an order in which they can be answered. Their React components refer to them by ID.
  */
-export const mainQuestions: readonly DisplayedQuestion[] = [
+export const mainQuestions: readonly CompleteQuestion[] = [
   // While Standalone or Docker is selected, this question is shown instead of the list of platforms. The
   // empty answer leads back to a host cluster.
   defineQuestion({
@@ -183,7 +183,7 @@ export const mainQuestions: readonly DisplayedQuestion[] = [
       hasHostCluster(config, view) ? findAnswerTitle(platforms, config.cluster.platform) : '',
   }),
 
-  ...availablePresetOptions.map(({ id, title }) =>
+  ...allPresetOptions.map(({ id, title }) =>
     defineQuestion({
       behaviour: buildOptionQuestion(`option.${id}`),
       step: 'start',

@@ -47,7 +47,7 @@ export interface QuestionDisplay {
   readonly describeForStepList?: (state: ConfigWithView) => string
 }
 
-export type DisplayedQuestion = Question & QuestionDisplay
+export type CompleteQuestion = Question & QuestionDisplay
 
 /** Conditions that must all hold. An undefined one counts as met. */
 type Conditions = readonly (ConfigCondition | undefined)[]
@@ -65,7 +65,7 @@ interface DefineQuestionOptions extends Omit<QuestionDisplay, 'isAsked' | 'descr
  * Builds a complete question. It is asked while its `when` conditions hold and it has at least one answer to
  * offer.
  */
-export function defineQuestion(options: DefineQuestionOptions): DisplayedQuestion {
+export function defineQuestion(options: DefineQuestionOptions): CompleteQuestion {
   const { behaviour, when: conditions = [], describe, ...display } = options
   const isAsked = (state: FormState): boolean =>
     conditions.every((condition) => isMet(condition, state)) && display.answers(state).length > 0
@@ -107,7 +107,7 @@ export function defineEntryQuestion({
   readonly entry: QuestionEntry
   /** Conditions besides the entry's own, such as those of the group and the row that contain it. */
   readonly outerConditions?: Conditions
-}): DisplayedQuestion {
+}): CompleteQuestion {
   const isAvailable: ConfigCondition = (config, view) => !entry.explainUnavailable?.(config, view)
   const options: DefineQuestionOptions = {
     ...entry,

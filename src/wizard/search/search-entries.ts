@@ -91,7 +91,7 @@ function buildGuideEntry(guide: Guide): SearchEntry {
 /** A lens field is left out if the chart lacks its setting, or if a guide has the same title. */
 function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): readonly SearchEntry[] {
   const entries: SearchEntry[] = []
-  for (const [fieldId, { rowTitle, field }] of lensFieldsByElementId) {
+  for (const [fieldId, { fieldSetTitle, field }] of lensFieldsByElementId) {
     const setting = findChartSetting(catalog, field.path.split('.'))
     const fieldTitle = translate(field.title)
     if (!setting || guides.some(({ title }) => title === fieldTitle)) continue
@@ -103,7 +103,7 @@ function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): read
       path,
       editedPath: path,
       pathText: fieldId,
-      title: `${translate(rowTitle)}: ${fieldTitle}`,
+      title: `${translate(fieldSetTitle)}: ${fieldTitle}`,
       help: translate(field.help),
       stepTitle: findStepTitle(path),
     })

@@ -26,7 +26,7 @@ export interface FullTextHit {
   readonly entry: SearchEntry
   readonly score: number
   /** Every word of the query is in its path, title or synonyms, and not just in its help. */
-  readonly hasAllWordsInNames: boolean
+  readonly hasAllWordsOutsideHelp: boolean
   /** A word of the query is in its last key or synonyms, so it is not found only through its parents. */
   readonly matchesOwnKey: boolean
 }
@@ -177,7 +177,7 @@ function searchInIndex(
     return {
       entry,
       score: result.score * synonymBoost * nameBoost,
-      hasAllWordsInNames: requiresAllWords && wordsInNames === wordsInEntry,
+      hasAllWordsOutsideHelp: requiresAllWords && wordsInNames === wordsInEntry,
       matchesOwnKey: matchedFields.includes('lastKey') || matchedFields.includes('synonyms'),
     }
   })

@@ -146,7 +146,7 @@ function rankPartialGoals(
 ): readonly FoundSetting[] {
   if (goalEntries.length === 0) return []
   const betterEntries = hits
-    .filter(({ hasAllWordsInNames, entry }) => hasAllWordsInNames && !entry.onlyInOtherVersions)
+    .filter(({ hasAllWordsOutsideHelp, entry }) => hasAllWordsOutsideHelp && !entry.onlyInOtherVersions)
     .map(({ entry }) => entry)
   if (betterEntries.length === 0) return goalEntries.map(markAsDirectMatch)
   return [...betterEntries, ...goalEntries]

@@ -140,7 +140,7 @@ export const fieldsWithoutLens = valueEditingSteps.flatMap(listStepFields).filte
 /** A field that edits a part of a setting, such as one flag in a list of arguments. */
 interface LensField {
   /** The title of the field set that contains the field. */
-  readonly rowTitle: string
+  readonly fieldSetTitle: string
   readonly field: FieldEntry
 }
 
@@ -156,7 +156,7 @@ function indexLensFields(): ReadonlyMap<string, LensField> {
   for (const { title, entries } of fieldSetsWithTitle) {
     for (const entry of entries) {
       if ('path' in entry && entry.lens)
-        fieldsByElementId.set(getEntryElementId(entry), { rowTitle: title, field: entry })
+        fieldsByElementId.set(getEntryElementId(entry), { fieldSetTitle: title, field: entry })
     }
   }
   return fieldsByElementId

@@ -7,7 +7,7 @@ import {
 } from '../../core/index.ts'
 import { pluralSuffix, t, translate } from '../../i18n/index.ts'
 import { intents, licences, platforms } from '../form/conditions.ts'
-import { allPresets, availablePresetOptions } from '../steps/start/presets.ts'
+import { allPresets, allPresetOptions } from '../steps/start/presets.ts'
 import type { SummaryRow } from './row.ts'
 
 // Describes for the summary what a config holds besides its Helm values: the names of the virtual clusters,
@@ -89,7 +89,7 @@ function describeHost(config: Config): string {
 /** Joins the titles of the starting point and of the options that are selected with it. */
 function describeStartingPoint({ start }: Config): string {
   const selectedIds = new Set([start.presetId, ...start.presetOptions])
-  return [...allPresets, ...availablePresetOptions]
+  return [...allPresets, ...allPresetOptions]
     .filter(({ id }) => selectedIds.has(id))
     .map(({ title }) => translate(title))
     .join(', ')

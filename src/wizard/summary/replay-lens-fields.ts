@@ -2,7 +2,7 @@ import { isSameJson, type Config } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { applyEditsToConfig } from '../actions/question-input.ts'
 import { getDottedValue } from '../form/conditions.ts'
-import { buildExactLensEdits } from '../form/field-value.ts'
+import { buildLensEditsOnOverrides } from '../form/field-value.ts'
 import type { FormState } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
 import { allFieldSets, getEntryElementId } from '../steps/field-index.ts'
@@ -67,7 +67,7 @@ function readLensField(
   const repeatValue = (replayState: FormState): Config => {
     const replayedValue = lens.read(getDottedValue(replayState.config.overrides, path))
     if (isSameJson(replayedValue, userValue)) return replayState.config
-    return applyEditsToConfig(replayState, buildExactLensEdits(field, replayState, userValue))
+    return applyEditsToConfig(replayState, buildLensEditsOnOverrides(field, replayState, userValue))
   }
 
   // The row of the question may already show the field's value. For example, the row "Scheduled backups"

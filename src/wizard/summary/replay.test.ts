@@ -10,7 +10,7 @@ import {
   typed,
   typedText,
 } from '../actions/wander.fixture.ts'
-import { buildExactLensEdits } from '../form/field-value.ts'
+import { buildLensEditsOnOverrides } from '../form/field-value.ts'
 import { questions } from '../questions/index.ts'
 import { replayAnswers } from './replay.ts'
 
@@ -22,7 +22,7 @@ const start = clicked(firstVisit(), 'platform: eks')
 function filled(config: Config, title: string, text: string): Config {
   const entry = shownEntries(inputOf(config)).find((other) => other.title === title)
   if (!entry || !('path' in entry)) throw new Error(`No field ${title}`)
-  return acted(config, { type: 'field', edits: (input) => buildExactLensEdits(entry, input, text) })
+  return acted(config, { type: 'field', edits: (input) => buildLensEditsOnOverrides(entry, input, text) })
 }
 
 /** The rows that a summary would show. Fails unless the replay reproduces the values. */

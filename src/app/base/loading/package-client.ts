@@ -105,7 +105,7 @@ function createChartClient(connectWorker: PackageWorkerConnector, source: Packag
 
   /** Registers a request as pending, and then posts it to the worker. */
   function postAndAwaitReply(request: PackageRequest): Promise<PackageReply | null> {
-    return worker.sendAndAwaitResult(() => worker.post(request))
+    return worker.addPendingRequest(() => worker.post(request))
   }
 
   function open(): Promise<PackageReply | null> {

@@ -21,7 +21,7 @@ function startClient() {
 test('a timeout terminates the worker and fails its requests, unless it is cleared', async () => {
   vi.useFakeTimers()
   const { client, workers } = startClient()
-  const result = client.sendAndAwaitResult(() => client.startFailureTimer(100))
+  const result = client.addPendingRequest(() => client.startFailureTimer(100))
   client.stopFailureTimer()
   vi.advanceTimersByTime(100)
   expect(client.isRunning).toBe(true)
@@ -35,7 +35,7 @@ test('events of a terminated worker do not affect the next one', async () => {
   const { client, workers } = startClient()
   client.stop()
   client.start()
-  const result = client.sendAndAwaitResult(() => client.post('ask'))
+  const result = client.addPendingRequest(() => client.post('ask'))
   workers[0]?.reply('old')
   workers[0]?.fail()
   workers[1]?.reply('new')
@@ -46,7 +46,7 @@ test('only a pending request is cancelled in the worker', async () => {
   const { client, workers } = startClient()
   const controller = new AbortController()
   const cancellation = { signal: controller.signal, buildCancelMessage: (id: number) => `drop ${id}` }
-  const ask = () => client.sendAndAwaitResult((id) => client.post(`ask ${id}`), cancellation)
+  const ask = () => client.addPendingRequest((id) => client.post(`ask ${id}`), cancellation)
   const results = [ask(), ask()]
   client.resolve(1, 'done')
   controller.abort()

@@ -113,7 +113,7 @@ export class WorkerClient<Message, Reply, Result> {
   }
 
   /** Adds a pending request and calls `send` with its id. The result is null if the request is cancelled. */
-  sendAndAwaitResult(
+  addPendingRequest(
     send: (id: number) => void,
     cancellation?: Cancellation<Message>,
   ): Promise<Result | null> {

@@ -16,10 +16,10 @@ export interface LastFocusedField {
    * Identifies the field's row in the form, because several rows may edit the same setting. Null without a
    * field.
    */
-  readonly rowAnchor: string | null
+  readonly anchor: string | null
 }
 
-const noField: LastFocusedField = { path: null, podComponent: null, rowAnchor: null }
+const noField: LastFocusedField = { path: null, podComponent: null, anchor: null }
 
 /** Where the settings of each component are. */
 const componentSettings: readonly { readonly component: PodComponent; readonly pathPrefix: string }[] = [
@@ -42,9 +42,11 @@ export function setLastFocusedField(
 ): void {
   const lastField = useLastFocusedField.getState()
   // A row may offer several options, each with its own path, so the anchor alone is not enough.
-  const isSameField = lastField.rowAnchor === rowAnchor && lastField.path?.join('.') === path?.join('.')
+  const isSameField = lastField.anchor === rowAnchor && lastField.path?.join('.') === path?.join('.')
   if (isSameField) return
-  useLastFocusedField.setState(path ? { path, podComponent: findComponent(path), rowAnchor } : noField)
+  useLastFocusedField.setState(
+    path ? { path, podComponent: findComponent(path), anchor: rowAnchor } : noField,
+  )
 }
 
 function findComponent(path: Path): PodComponent | null {

@@ -59,14 +59,14 @@ function listTracesToShow({
   if (requestedSettingPath) {
     const isRequested = (trace: SettingTrace): boolean =>
       isPathPrefix(requestedSettingPath, trace.settingPath)
-    const requestedTraces = line.origins.filter(isRequested)
-    const otherTraces = line.origins.filter((trace) => !isRequested(trace))
+    const requestedTraces = line.traces.filter(isRequested)
+    const otherTraces = line.traces.filter((trace) => !isRequested(trace))
     if (requestedTraces.length > 0) return [...requestedTraces, ...otherTraces]
     // The requested setting does not affect this line now. So we make up a trace with the role `absence`,
     // which means that another value of the setting would add lines.
     return [{ settingPath: requestedSettingPath, manifestPath: line.path, role: 'absence' }]
   }
-  if (line.origins.length > 0) return line.origins
+  if (line.traces.length > 0) return line.traces
 
   // No setting affects the line now. But the line may start a block, such as `env:`, to which an empty
   // setting could add items. The trace of such a setting has the role `extension`.

@@ -148,7 +148,7 @@ function isLineOfRule(line: ExplainedLine, ruleIndex: number): boolean {
 
 /** Names the settings that cause a line. */
 function describeCause(line: ExplainedLine | undefined, explanation: ManifestExplanation | null): string {
-  const settingTitles = line?.origins.map(({ settingPath }) => formatOriginTitle(settingPath)) ?? []
+  const settingTitles = line?.traces.map(({ settingPath }) => formatOriginTitle(settingPath)) ?? []
   if (settingTitles.length > 0) return t`Because of: ${settingTitles.join('; ')}`
   // The search for causes covers the user's values first, and the chart defaults later.
   const isSearchFinished = explanation?.areDefaultsTraced

@@ -1,4 +1,4 @@
-import { createOriginFinder, type SettingTrace } from '../../../core/chart/origins/index.ts'
+import { createTraceFinder, type SettingTrace } from '../../../core/chart/origins/index.ts'
 import { type Finding, getAtPath, isPathPrefix, type Path, type DerivedView } from '../../../core/index.ts'
 import { findExistingPrefix, listTracesOfLine } from './line-traces.ts'
 import { findKindLineNumber, type DisplayedManifest, getWorkloadsFirstRank } from './manifest-objects.ts'
@@ -17,7 +17,7 @@ export interface ExplainedLine {
   /** The manifest path of the line. */
   readonly path: Path
   /** The traces of the line, most relevant first; empty if the line comes from the chart alone. */
-  readonly origins: readonly SettingTrace[]
+  readonly traces: readonly SettingTrace[]
   /** True if the user has set one of the settings that decide the line. */
   readonly isFromUserValues: boolean
 }
@@ -51,7 +51,7 @@ export function explainLines(
   traces: readonly SettingTrace[],
   values: HelmValues,
 ): readonly ExplainedLine[] {
-  const findTraces = createOriginFinder(traces)
+  const findTraces = createTraceFinder(traces)
   return objects.flatMap((object, objectIndex) => {
     const linePaths = linePathsByObject[objectIndex] ?? []
     return linePaths.map((pathInObject, lineOffset): ExplainedLine => {
@@ -65,7 +65,7 @@ export function explainLines(
         number: object.firstLineNumber + lineOffset,
         object,
         path: manifestPath,
-        origins: lineTraces,
+        traces: lineTraces,
         isFromUserValues,
       }
     })
@@ -106,7 +106,7 @@ function buildConfigYamlTrace(
  */
 export function findSettingLines(explanation: ManifestExplanation, settingPath: Path): readonly LineRun[] {
   const settingLines = explanation.lines.filter((line) =>
-    line.origins.some((trace) => isPathPrefix(settingPath, trace.settingPath)),
+    line.traces.some((trace) => isPathPrefix(settingPath, trace.settingPath)),
   )
   const hasLineOutsideConfigSecret = settingLines.some(({ object }) => !object.isConfigSecret)
   const kindLines = hasLineOutsideConfigSecret ? [] : listKindLinesOfAffectedObjects(explanation, settingPath)

@@ -113,7 +113,7 @@ function chooseLineToExplain(
   explanation: ManifestExplanation | null,
 ): number | undefined {
   const isFromSetting = (lineNumber: number): boolean => {
-    const origins = explanation?.lines[lineNumber - 1]?.origins ?? []
+    const origins = explanation?.lines[lineNumber - 1]?.traces ?? []
     return origins.length > 0
   }
   return change.lineNumbers.find(isFromSetting) ?? change.lineNumbers[0] ?? change.lineAboveRemoval

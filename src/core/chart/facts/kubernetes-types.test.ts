@@ -6,8 +6,8 @@ const scalars = 'any bool bytes float int32 int64 intOrString quantity string ti
 
 it('defines every type that a field has', () => {
   const isDefined = (text: string): boolean => {
-    const { name, itemTypeText, fieldTypeTexts } = parseKubernetesType(text)
-    return itemTypeText ? isDefined(itemTypeText) : fieldTypeTexts !== null || scalars.includes(name)
+    const { name, itemTypeText, structFields } = parseKubernetesType(text)
+    return itemTypeText ? isDefined(itemTypeText) : structFields !== null || scalars.includes(name)
   }
   const fields = Object.entries(table.types).flatMap(([owner, type]) =>
     Array.isArray(type)

@@ -18,7 +18,7 @@ export interface KubernetesType {
    */
   readonly name: string
   /** This is null unless the type is a struct. */
-  readonly fieldTypeTexts: TypeTextsByField | null
+  readonly structFields: TypeTextsByField | null
   /** This is empty unless the type is a list or a map. */
   readonly itemTypeText: string
   /** The fields by which server-side apply tells list items apart, or `set` if it compares whole items. */
@@ -75,7 +75,7 @@ function parseTypeText(text: string): KubernetesType {
   } = typeTextPattern.exec(text)?.groups ?? {}
   const baseType: KubernetesType = {
     name: typeName,
-    fieldTypeTexts: null,
+    structFields: null,
     itemTypeText: '',
     listMergeKeys: setMark ? 'set' : (keyList?.split(',') ?? null),
     enumValues: null,
@@ -87,5 +87,5 @@ function parseTypeText(text: string): KubernetesType {
   if (isScalar) return baseType
   const definition = definitionsByTypeName[typeName]
   if (Array.isArray(definition)) return { ...baseType, name: 'string', enumValues: definition }
-  return { ...baseType, fieldTypeTexts: definition as TypeTextsByField }
+  return { ...baseType, structFields: definition as TypeTextsByField }
 }

@@ -3,7 +3,7 @@
 // field are then looked up in these traces.
 
 export { formatYamlWithOrigins } from './origin-comments.ts'
-export { type ManifestWithOrigins, createOriginFinder, attachOrigins } from './origins.ts'
+export { type ManifestWithOrigins, createTraceFinder, attachOrigins } from './origins.ts'
 export { listYamlLinePaths } from './yaml-line-paths.ts'
 export {
   tracingLimits,

@@ -14,7 +14,7 @@ import { chartMinorsNewestFirst } from '../catalog/catalog.ts'
 import { loadChartOfMinor } from '../load-version.ts'
 import { createValuesMerger, type LoadedChart } from '../render-config.ts'
 import type { Manifest } from '../render/chart.ts'
-import { createOriginFinder, traceSettings } from './index.ts'
+import { createTraceFinder, traceSettings } from './index.ts'
 import { listTracedSettings, listTrialValueGroups } from './trial-values.ts'
 
 // Checks the origins of random values by changing the named settings. It does not use the comparison of
@@ -113,7 +113,7 @@ function checkOrigins(version: LoadedChart, overrides: JsonObject, counts: Recor
       .map((value) => render(setAtPath(overrides, setting, value)))
 
   const traces = [...(traceSettings(version, { ...target, overrides })?.yours ?? [])].flat()
-  const findOrigins = createOriginFinder(traces)
+  const findOrigins = createTraceFinder(traces)
   return traces.flatMap(({ manifestPath, settingPath }) => {
     const named = findOrigins(manifestPath).filter((trace) => isSameJson(trace.manifestPath, manifestPath))
     if (!named.some((trace) => isSameJson(trace.settingPath, settingPath))) return []

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
-import { type FieldOrigin, createOriginFinder, attachOrigins } from './origins.ts'
+import { type FieldOrigin, createTraceFinder, attachOrigins } from './origins.ts'
 import type { SettingTrace } from './trace.ts'
 import { formatYamlWithOrigins } from './origin-comments.ts'
 import { listYamlLinePaths } from './yaml-line-paths.ts'
@@ -31,7 +31,7 @@ describe('the settings of a field', () => {
     ['are inherited from its object', ['yours a presence 0', 'yours b value 0.y'], 'a'],
     ['are not those of another object', ['yours a presence 1', 'yours b value 1.x'], ''],
   ])('%s', (_, traces, expected) => {
-    const found = createOriginFinder(traces.map(traceOf))(['0', 'x'])
+    const found = createTraceFinder(traces.map(traceOf))(['0', 'x'])
     expect(found.map(({ settingPath }) => settingPath.join('.')).join(' ')).toBe(expected)
   })
 })

@@ -35,7 +35,7 @@ type FindTraces = (manifestPath: Path) => readonly SettingTrace[]
  * Returns a function that finds the traces of the settings that produce a field. A field without traces
  * inherits those of the nearest enclosing block. The result is empty if the chart hard-codes the field.
  */
-export function createOriginFinder(traces: readonly SettingTrace[]): FindTraces {
+export function createTraceFinder(traces: readonly SettingTrace[]): FindTraces {
   const tracesByPath = groupItems(traces.filter(producesField), ({ manifestPath }) => toPathKey(manifestPath))
   const findTraces: FindTraces = (manifestPath) => {
     const fieldTraces = tracesByPath.get(toPathKey(manifestPath))
@@ -118,7 +118,7 @@ function widenLineToField(trace: SettingTrace, manifest: Manifest): SettingTrace
  * from the origin of the enclosing block.
  */
 function listFieldOrigins(traces: readonly SettingTrace[]): readonly FieldOrigin[] {
-  const findTraces = createOriginFinder(traces)
+  const findTraces = createTraceFinder(traces)
   const pathsByKey = new Map(traces.map(({ manifestPath }) => [toPathKey(manifestPath), manifestPath]))
   const origins: FieldOrigin[] = []
   for (const manifestPath of pathsByKey.values()) {

@@ -5,7 +5,7 @@ import { read } from '../../text/values/tree.ts'
 import type { LoadedChart } from '../render-config.ts'
 import type { Chart, RenderInput } from '../render/chart.ts'
 import { maxJointTrials } from './joint-causes.ts'
-import { createOriginFinder } from './origins.ts'
+import { createTraceFinder } from './origins.ts'
 import { tracingLimits, streamTraceProgress, traceSettings } from './trace.ts'
 
 /** One object for each template file, or false if the file renders nothing. Null rejects the values. */
@@ -185,7 +185,7 @@ describe('switches that hide each other', () => {
       Object.fromEntries(Array.from({ length: count }, (_, key) => [key, value]))
     const chart = chartOf(setAll(false), (values) => [Object.values(values).includes(true) && {}])
     const steps = traceSettings(chart, { ...target, overrides: setAll(true) })
-    expect(createOriginFinder([...(steps?.yours ?? [])].flat())(['0'])).toHaveLength(expected)
+    expect(createTraceFinder([...(steps?.yours ?? [])].flat())(['0'])).toHaveLength(expected)
   })
 
   test('a block that another setting explains is not examined again', () => {

@@ -104,21 +104,21 @@ export function decodeKubernetesValue(
   const type = parseKubernetesType(typeText)
   if (value === null) return getZeroValue(type)
   if (type.name === listTypeName) return decodeList(type, value, path, report)
-  const isStruct = type.fieldTypeTexts !== null
+  const isStruct = type.structFields !== null
   const isScalarType = type.name !== mapTypeName && !isStruct
   if (isScalarType) return decodeScalar(type.name, value, path, report)
   if (!isObject(value)) {
     report('decode', path, explainExpectedType(t`a map`))
     return undefined
   }
-  return type.fieldTypeTexts
-    ? decodeStruct(type.fieldTypeTexts, value, path, report)
+  return type.structFields
+    ? decodeStruct(type.structFields, value, path, report)
     : decodeMap(type.itemTypeText, value, path, report)
 }
 
-function getZeroValue({ name, fieldTypeTexts }: KubernetesType): unknown {
+function getZeroValue({ name, structFields }: KubernetesType): unknown {
   if (name === listTypeName || name === mapTypeName) return undefined
-  const isStruct = Boolean(fieldTypeTexts)
+  const isStruct = Boolean(structFields)
   return isStruct ? {} : zeroValues[name]
 }
 
@@ -172,9 +172,9 @@ function decodeStruct(
 const getEmptyStructsByKey = memoizePerObject((fieldTypes: FieldTypes): ReadonlyMap<string, unknown> => {
   const emptyStructsByKey = new Map<string, unknown>()
   for (const [key, typeText] of Object.entries(fieldTypes)) {
-    const { isPointer, fieldTypeTexts } = parseKubernetesType(typeText)
-    if (fieldTypeTexts && !isPointer)
-      emptyStructsByKey.set(key, Object.fromEntries(getEmptyStructsByKey(fieldTypeTexts)))
+    const { isPointer, structFields } = parseKubernetesType(typeText)
+    if (structFields && !isPointer)
+      emptyStructsByKey.set(key, Object.fromEntries(getEmptyStructsByKey(structFields)))
   }
   return emptyStructsByKey
 })

@@ -214,7 +214,7 @@ const implicitlyRequiredFields: Readonly<Record<string, readonly string[]>> = {
 export const listRequiredFields = memoizePerObject((structType: KubernetesType): readonly string[] => {
   const requiredFields: string[] = []
   // The type of each field is stored as a short text, which also tells whether the field is required.
-  for (const [field, typeText] of Object.entries(structType.fieldTypeTexts ?? {})) {
+  for (const [field, typeText] of Object.entries(structType.structFields ?? {})) {
     const { isRequiredField } = parseKubernetesType(typeText)
     const canBeEmpty = requiredFieldsThatMayBeEmpty.has(`${structType.name}.${field}`)
     if (isRequiredField && !canBeEmpty) requiredFields.push(field)

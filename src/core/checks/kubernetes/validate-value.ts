@@ -70,7 +70,7 @@ export function validateDecodedValue(
   const type = parseKubernetesType(typeText)
   if (isListOrMap(type)) {
     validateItems(type.itemTypeText, value, reporter, context)
-  } else if (type.fieldTypeTexts) {
+  } else if (type.structFields) {
     const struct = value as UntypedStruct
     validateStruct(type, struct, reporter, extendContext(type.name, struct, context))
   }
@@ -87,7 +87,7 @@ function validateItems(
   context: ValidationContext,
 ): void {
   const itemType = parseKubernetesType(itemTypeText)
-  const areItemsScalars = !isListOrMap(itemType) && !itemType.fieldTypeTexts
+  const areItemsScalars = !isListOrMap(itemType) && !itemType.structFields
   if (areItemsScalars) return
   for (const [indexOrKey, item] of Object.entries(listOrMap)) {
     validateDecodedValue(itemTypeText, item, reporter.forField(indexOrKey), context)
@@ -124,7 +124,7 @@ function listFieldsToValidate(type: KubernetesType, struct: UntypedStruct): read
   const fields: StructField[] = []
   for (const [name, value] of Object.entries(struct)) {
     if (value === undefined || skippedFields.includes(name)) continue
-    fields.push({ name, value, typeText: type.fieldTypeTexts?.[name] ?? 'any' })
+    fields.push({ name, value, typeText: type.structFields?.[name] ?? 'any' })
   }
   return fields
 }

@@ -47,9 +47,9 @@ export function formatSettingTypeName(chartData: EditorChartData, setting: Typed
     const isItemTypeInformative = itemType !== undefined && itemType !== 'any' && itemType !== 'object'
     if (isItemTypeInformative) return t`list of ${translateTypeName(itemType)}`
   }
-  // Only a struct has `fieldTypeTexts`, the types of its fields. The nearest struct is then the setting
+  // Only a struct has `structFields`, the types of its fields. The nearest struct is then the setting
   // itself.
-  const isKubernetesStruct = type === 'object' && Boolean(setting.kubernetesType?.fieldTypeTexts)
+  const isKubernetesStruct = type === 'object' && Boolean(setting.kubernetesType?.structFields)
   if (isKubernetesStruct && setting.nearestStructName) return setting.nearestStructName
   return translateTypeName(type)
 }
@@ -61,7 +61,7 @@ export function formatSettingTypeName(chartData: EditorChartData, setting: Typed
 function findItemType({ catalog }: EditorChartData, listSetting: TypedSetting): string | undefined {
   if (listSetting.kubernetesType) {
     const kubernetesItemType = parseKubernetesType(listSetting.kubernetesType.itemTypeText)
-    const isStruct = kubernetesItemType.fieldTypeTexts !== null
+    const isStruct = kubernetesItemType.structFields !== null
     if (isStruct) return kubernetesItemType.name
   }
   const { schema } = listSetting.chartSchemaNode

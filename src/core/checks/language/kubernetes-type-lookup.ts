@@ -44,7 +44,7 @@ export const kubernetesTypesBySettingTree: PathTreeNode<string> = buildPathTree(
 )
 
 export function getKubernetesValueKind(type: KubernetesType): KubernetesValueKind {
-  const isStruct = type.fieldTypeTexts !== null
+  const isStruct = type.structFields !== null
   return valueKindsByTypeName[type.name] ?? (isStruct ? 'object' : 'any')
 }
 
@@ -69,13 +69,13 @@ export function removeListOrMapMark(typeReference: string): string {
 export function getChildTypeText(type: KubernetesType, segment: string): string | undefined {
   const isList = type.name === '[]'
   if (isList) return itemSegmentPattern.test(segment) ? type.itemTypeText : undefined
-  if (type.fieldTypeTexts) return getFieldTypeText(type, segment)
+  if (type.structFields) return getFieldTypeText(type, segment)
   const isMap = type.name === '{}'
   if (isMap) return type.itemTypeText
   return type.name === 'any' ? 'any' : undefined
 }
 
 export function getFieldTypeText(structType: KubernetesType, fieldName: string): string | undefined {
-  if (!structType.fieldTypeTexts || !Object.hasOwn(structType.fieldTypeTexts, fieldName)) return undefined
-  return structType.fieldTypeTexts[fieldName]
+  if (!structType.structFields || !Object.hasOwn(structType.structFields, fieldName)) return undefined
+  return structType.structFields[fieldName]
 }

@@ -94,7 +94,7 @@ function checkValue(typeText: string, value: Json, visit: Visit): void {
     addProblem(visit, buildWrongTypeProblem(valueKind, value, visit.path))
   } else if (Array.isArray(value)) {
     checkItems(type, value, visit)
-  } else if (isObject(value) && type.fieldTypeTexts) {
+  } else if (isObject(value) && type.structFields) {
     // Only a struct has fixed fields. Any other map has free keys.
     checkStruct(type, value, { ...visit, structName: type.name })
   } else if (isObject(value)) {
@@ -116,7 +116,7 @@ function checkItems(type: KubernetesType, listOrMap: readonly Json[] | JsonObjec
 }
 
 function checkStruct(type: KubernetesType, struct: JsonObject, visit: Visit): void {
-  const typeTextsByField = type.fieldTypeTexts ?? {}
+  const typeTextsByField = type.structFields ?? {}
   for (const [fieldName, fieldTypeText] of Object.entries(typeTextsByField)) {
     const isMissing = !Object.hasOwn(struct, fieldName) || struct[fieldName] === null
     if (isMissing && parseKubernetesType(fieldTypeText).isRequiredField) {

@@ -131,7 +131,7 @@ function findStructNameInEntry(entry: string): string | null {
 
 /** Returns null for a type that is not a struct. Only a struct has fields. */
 function getStructName(type: KubernetesType): string | null {
-  const hasFields = type.fieldTypeTexts !== null
+  const hasFields = type.structFields !== null
   return hasFields ? type.name : null
 }
 
@@ -153,7 +153,7 @@ export function getSettingValueType(setting: TypedSetting): SettingValueType {
  */
 export function listDefinedMapKeys(setting: TypedSetting): readonly string[] {
   const chartProperties = setting.chartSchemaNode.schema['properties']
-  const kubernetesFields = setting.kubernetesType?.fieldTypeTexts
+  const kubernetesFields = setting.kubernetesType?.structFields
   if (!isObject(chartProperties)) return Object.keys(kubernetesFields ?? {})
   const chartKeys = Object.keys(chartProperties)
   if (!kubernetesFields) return chartKeys

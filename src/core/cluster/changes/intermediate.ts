@@ -124,7 +124,7 @@ const lastMinorConvertingK3s = '0.32'
  * Migrates the running overrides to a later chart. For chart 0.32 or later, it also removes the k3s settings,
  * because 0.32 is the last chart that can convert k3s to k8s.
  */
-export function migrateRunningOverrides(overrides: JsonObject, catalog: Catalog): Migration {
+export function migrateOlderOverrides(overrides: JsonObject, catalog: Catalog): Migration {
   const mustLeaveK3s = isMinorAtLeast(catalog.minor, lastMinorConvertingK3s)
   return migrateValues(mustLeaveK3s ? unsetAtPath(overrides, k3sPath) : overrides, catalog)
 }
@@ -153,7 +153,7 @@ function listUpgradeDrafts(
   charts: UpgradeCharts,
 ): readonly UpgradeDraft[] {
   const createDraft = (chart: LoadedChart): UpgradeDraft => {
-    const migration = migrateRunningOverrides(runningRelease.overrides, chart.catalog)
+    const migration = migrateOlderOverrides(runningRelease.overrides, chart.catalog)
     return { chart, release: charts.render(chart, migration.values) }
   }
   const { runningChart, intermediateCharts } = charts.targetChart
@@ -232,7 +232,7 @@ function listIntermediateOnlyEffects(
 ): readonly ChangeEffect[] {
   const effects: ChangeEffect[] = []
   if (draft.isEtcdPatch) effects.push(createEffect('patch-first'))
-  const { droppedPaths } = migrateRunningOverrides(precedingRelease.overrides, draft.chart.catalog)
+  const { droppedPaths } = migrateOlderOverrides(precedingRelease.overrides, draft.chart.catalog)
   if (droppedPaths.length > 0) effects.push(createEffect('setting-dropped', droppedPaths))
   return effects
 }

@@ -45,7 +45,7 @@ function hasSeveralKubernetesImages(release: RenderedRelease): boolean {
  *
  * The chart is upgraded first, so `runningRelease` already has the chart of `targetRelease`.
  */
-export function listKubernetesMinorsToTarget(
+export function listKubernetesUpgradesToTarget(
   runningRelease: RenderedRelease,
   targetRelease: RenderedRelease,
 ): readonly KubernetesMinorUpgrade[] {
@@ -58,7 +58,7 @@ export function listKubernetesMinorsToTarget(
  * the chart was tested with the pinned version.
  * @param render renders the same chart with other overrides
  */
-export function listKubernetesMinorsIfUntested(
+export function listKubernetesUpgradesIfUntested(
   release: RenderedRelease,
   render: (overrides: JsonObject) => RenderedRelease,
   isTested: (chartMinor: string, kubeMinor: string) => boolean,

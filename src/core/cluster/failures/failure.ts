@@ -312,7 +312,7 @@ function predictTenantPods(
  * Predicts when the host cluster releases the tenant pods of the failed nodes, so that they can be replaced.
  */
 function predictTenantPodEviction(
-  { installation, failure, failedNodeNames, evictions }: FailureContext,
+  { installation, failure, failedNodeNames, evictionForecast }: FailureContext,
   areTenantPodsStateful: boolean,
 ): Recovery {
   if (isDrain(failure)) return buildRecoveryBetween(0, 0)
@@ -323,7 +323,7 @@ function predictTenantPodEviction(
   }
   // From here on, the nodes are unresponsive. Kubernetes evicts nothing in a zone in which most nodes are
   // unresponsive, because it suspects the network.
-  const { zonesWithoutEvictions, detectionSeconds } = evictions
+  const { zonesWithoutEvictions, detectionSeconds } = evictionForecast
   const areEvictionsSuspended = installation.nodes.some(
     (node) => failedNodeNames.has(node.name) && zonesWithoutEvictions.has(node.zone),
   )

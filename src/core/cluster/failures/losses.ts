@@ -122,7 +122,7 @@ export interface FailureContext {
   readonly pods: readonly Pod[]
   readonly failedNodeNames: ReadonlySet<string>
   /** Says whether and when Kubernetes evicts the pods from nodes that have stopped responding. */
-  readonly evictions: EvictionForecast
+  readonly evictionForecast: EvictionForecast
   /** The pods that stop running. In a drain, this excludes those whose eviction is blocked. */
   readonly failedPodNames: readonly string[]
   readonly blockedEvictions: readonly BlockedEviction[]
@@ -161,7 +161,7 @@ export function buildFailureContext(
     failure,
     pods,
     failedNodeNames,
-    evictions: predictEvictions(nodes, failedNodeNames, installation.kubeMinor),
+    evictionForecast: predictEvictions(nodes, failedNodeNames, installation.kubeMinor),
     failedPodNames,
     blockedEvictions,
     canBeRescheduled,
@@ -217,14 +217,14 @@ function predictRemovedNodeRecovery(
 /** Predicts when a pod runs again whose node has stopped responding. */
 function predictUnresponsiveNodeRecovery(pod: Pod & ScheduledPod, context: FailureContext): Recovery {
   const { name, workload, node } = pod
-  const { evictions, canBeRescheduled } = context
+  const { evictionForecast, canBeRescheduled } = context
   // A StatefulSet never replaces a pod that may still run.
   if (workload.isStateful) return findEasiestManualRecovery(name, canBeRescheduled)
 
   const { tolerationSeconds, startSeconds } = workload
   // If many nodes stop responding at once, Kubernetes suspects a network problem, and evicts no pods in their
   // zones.
-  const areEvictionsSuspended = evictions.zonesWithoutEvictions.has(node.zone)
+  const areEvictionsSuspended = evictionForecast.zonesWithoutEvictions.has(node.zone)
   const isNeverEvicted = areEvictionsSuspended || !Number.isFinite(tolerationSeconds)
   if (isNeverEvicted) return whenNodeIsAvailable
 
@@ -232,7 +232,7 @@ function predictUnresponsiveNodeRecovery(pod: Pod & ScheduledPod, context: Failu
   const canReplacementStart = !hasExclusiveVolume(workload) && canBeRescheduled.byItself(name)
   if (!canReplacementStart) return findEasiestManualRecovery(name, canBeRescheduled)
   const tolerationDelay: SecondsRange = [tolerationSeconds, tolerationSeconds]
-  return buildRecoveryAfterDelays(evictions.detectionSeconds, tolerationDelay, startSeconds)
+  return buildRecoveryAfterDelays(evictionForecast.detectionSeconds, tolerationDelay, startSeconds)
 }
 
 function findEasiestManualRecovery(podName: string, canBeRescheduled: ReschedulingChecks): Recovery {

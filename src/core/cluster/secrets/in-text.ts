@@ -9,7 +9,7 @@ import { parseStructure } from './read-structure.ts'
 import { type SecretReason, type SecretSpan, shiftSpans } from './spans.ts'
 import { type ClassifiedScalar, classifyScalars } from './walk.ts'
 import { findArgumentSecrets } from './arguments.ts'
-import { isBareScalar, searchScalarOfAnyStyle } from './scalar-styles.ts'
+import { isBareScalar, runOnDecodedText } from './scalar-styles.ts'
 import { findOutermostBraces } from './outermost-braces.ts'
 import { outlineStructure } from './outline-structure.ts'
 import type { PositionedNode } from './text-node.ts'
@@ -124,7 +124,7 @@ function hideOrSearchScalar(document: string, scalar: DocumentScalar, depth: num
   const { node, text, secretReason } = scalar
   // Decoding removes the escape sequences of a quoted scalar, and the indentation of a block.
   const searchWithinText = (): readonly SecretSpan[] =>
-    searchScalarOfAnyStyle(document, scalar, (decodedText) =>
+    runOnDecodedText(document, scalar, (decodedText) =>
       findSecretsInScalarText({ ...scalar, text: decodedText }, depth),
     )
 

@@ -19,7 +19,7 @@ export const omittedSettingTodoText = 'a value that the address lacks'
  * marker is not a check, but it is stored in `Config.confirmedChecks`, because that list outlasts every edit
  * of the values file.
  */
-export const omittedRunningValuesMarker = 'running-values-partial'
+export const unreliableComparisonMarker = 'running-values-partial'
 
 /** Matches the comment that `buildPartlyOmittedComment` writes, on one or two lines. */
 const incompleteCommentPattern =
@@ -65,6 +65,6 @@ export function isChangeImpactUnknown(config: Config): boolean {
   const { cluster, confirmedChecks, text: valuesText, overrides } = config
   const hasRunningRelease = cluster.previous !== null
   if (!hasRunningRelease) return false
-  const arePreviousValuesIncomplete = confirmedChecks.includes(omittedRunningValuesMarker)
+  const arePreviousValuesIncomplete = confirmedChecks.includes(unreliableComparisonMarker)
   return arePreviousValuesIncomplete || listOmittedSettings(valuesText, overrides).length > 0
 }

@@ -179,7 +179,7 @@ const labelMapNames = toWordSet(
 /** Checks whether a place holds labels, as in `labels: { team: web }`. */
 function isLabelMap(place: KnownPlace): boolean {
   // The name is not enough, because a `selector` can also be a structure with fixed keys.
-  const isKubernetesStruct = Boolean(place.kubernetesType?.fieldTypeTexts)
+  const isKubernetesStruct = Boolean(place.kubernetesType?.structFields)
   const hasFixedKeys = areKeysFixedBySchema(place) || isKubernetesStruct
   return labelMapNames.has(place.key) && !hasFixedKeys
 }

@@ -16,7 +16,7 @@ export function isBareScalar(node: PositionedNode): boolean {
 }
 
 /** Runs `searchValue` on the value of a scalar. The returned offsets count from the start of the document. */
-export function searchScalarOfAnyStyle(
+export function runOnDecodedText(
   document: string,
   { node, text }: { readonly node: PositionedNode; readonly text: string },
   searchValue: ValueSearch,

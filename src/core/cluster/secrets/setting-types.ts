@@ -46,7 +46,7 @@ export function findFieldType(
   parentType: KubernetesType | undefined,
   fieldName: string,
 ): KubernetesType | undefined {
-  const typeTextsByField = parentType?.fieldTypeTexts ?? {}
+  const typeTextsByField = parentType?.structFields ?? {}
   const typeText = Object.hasOwn(typeTextsByField, fieldName) ? typeTextsByField[fieldName] : undefined
   return typeText ? parseKubernetesType(typeText) : undefined
 }

@@ -38,7 +38,7 @@ const hostApiServer: Destination = {
   ...createNetworkEndpoint('', httpsPort),
   kind: 'host-api',
   path: [],
-  proxyVariable: 'HTTPS_PROXY',
+  proxyVariableName: 'HTTPS_PROXY',
   noProxyEntry: hostApiAddressVariable,
 }
 
@@ -92,7 +92,7 @@ function buildGkeIdentityDestination(): Destination {
     host: gkeMetadataServerAddress,
     port: identityAgentPort,
     // Google's client libraries never use a proxy for this server.
-    proxyVariable: null,
+    proxyVariableName: null,
     noProxyEntry: linkLocalRange,
     requiredEgressRule: gkeIdentityEgress,
   }
@@ -104,7 +104,7 @@ function buildEksIdentityDestination(settingPath: Path): Destination {
     path: settingPath,
     host: eksPodIdentityAgentAddress,
     port: identityAgentPort,
-    proxyVariable: 'HTTP_PROXY',
+    proxyVariableName: 'HTTP_PROXY',
     noProxyEntry: linkLocalRange,
     requiredEgressRule: eksPodIdentityEgress,
   }

@@ -28,7 +28,7 @@ export interface Destination extends NetworkEndpoint {
   /** The setting that causes the connection. */
   readonly path: Path
   /** The variable whose proxy the client uses. It is null if the client never uses a proxy. */
-  readonly proxyVariable: 'HTTP_PROXY' | 'HTTPS_PROXY' | null
+  readonly proxyVariableName: 'HTTP_PROXY' | 'HTTPS_PROXY' | null
   /** The entry that NO_PROXY needs. It is null if a proxy can usually reach the server. */
   readonly noProxyEntry: string | null
 }

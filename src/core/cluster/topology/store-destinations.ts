@@ -47,7 +47,7 @@ export function listInternalEtcdDestinations(
       path: deployedEtcdSwitchPath,
       host: serviceName,
       port: etcdClientPort,
-      proxyVariable: 'HTTPS_PROXY',
+      proxyVariableName: 'HTTPS_PROXY',
       noProxyEntry: serviceName,
       requiredEgressRule: null,
     })
@@ -80,7 +80,7 @@ function buildEmbeddedEtcdDestination({ name, namespace }: ReleaseNames): Destin
     path: valuePaths.embeddedEtcdEnabled,
     host: `${name}-0${memberDnsSuffix}`,
     port: etcdPeerPort,
-    proxyVariable: 'HTTPS_PROXY',
+    proxyVariableName: 'HTTPS_PROXY',
     noProxyEntry: memberDnsSuffix,
     requiredEgressRule: null,
   }
@@ -97,7 +97,7 @@ function listExternalEtcdDestinations(values: JsonObject): readonly Destination[
     ...endpoint,
     kind: 'external-etcd',
     path,
-    proxyVariable: 'HTTPS_PROXY',
+    proxyVariableName: 'HTTPS_PROXY',
     noProxyEntry: endpoint.host === unknownHost ? null : endpoint.host,
   }))
 }
@@ -111,7 +111,7 @@ function buildDatabaseDestination(values: JsonObject): Destination {
     kind: 'database',
     path: valuePaths.externalDataSource,
     // The database client uses no HTTP proxy. Its host is still listed when we write a complete NO_PROXY.
-    proxyVariable: null,
+    proxyVariableName: null,
     noProxyEntry: host,
   }
 }

@@ -58,7 +58,7 @@ function listProxyDestinations(envVariables: readonly EnvVariable[]): Destinatio
         kind: 'proxy',
         path: controlPlaneEnvPath,
         // The connection to a proxy is always direct.
-        proxyVariable: null,
+        proxyVariableName: null,
         noProxyEntry: null,
       })
     }
@@ -134,7 +134,7 @@ function toWebDestination(
     path,
     host,
     port,
-    proxyVariable,
+    proxyVariableName: proxyVariable,
     noProxyEntry: neededNoProxyEntry,
     requiredEgressRule: egressRule,
   }

@@ -1,7 +1,7 @@
 import { isObject, type JsonObject } from '../../text/json.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
 import { type ArgoSource, readArgoReleaseName } from './argo-helm-call.ts'
-import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
+import { keepLiteralNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import type { InstalledBy } from './result.ts'
 
 // Reads how Argo CD manages an imported release: the name of its Application, the ApplicationSet that
@@ -25,7 +25,7 @@ export function readArgoInstaller(
   const toolAndOwners = { tool: 'argo-cd' as const, ...findOwningApplicationSet(object) }
   const syncField = isSyncAutomated(object, applicationPath) ? { isAutomatic: true as const } : {}
   const writtenName = readNonEmptyText(object, [...applicationPath, 'metadata', 'name'])
-  const literalFields = toNameAndNamespace(writtenName, readArgoNamespace(object))
+  const literalFields = keepLiteralNameAndNamespace(writtenName, readArgoNamespace(object))
 
   // An ApplicationSet may call its Applications `{{team}}-app`, but its releases `{{team}}`. Leaving out the
   // name would wrongly say that the two names are equal, so a placeholder is used.
@@ -59,7 +59,7 @@ function findOwningApplicationSet(object: JsonObject): Pick<InstalledBy, 'owners
   if (ownerMetadata === undefined) return {}
   const writtenName = readNonEmptyText(ownerMetadata, ['name'])
   // A name or namespace that is not literal gets a placeholder.
-  const { name = 'APPLICATIONSET', namespace = 'NAMESPACE' } = toNameAndNamespace(
+  const { name = 'APPLICATIONSET', namespace = 'NAMESPACE' } = keepLiteralNameAndNamespace(
     writtenName,
     readArgoNamespace(object),
   )

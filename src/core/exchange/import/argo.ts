@@ -5,7 +5,7 @@ import { readArgoInstaller } from './argo-installer.ts'
 import { mergeArgoValuesFiles } from './argo-values-files.ts'
 import type { SetOption } from './helm-set.ts'
 import { type ArgoSource, readArgoParameters, readArgoReleaseName } from './argo-helm-call.ts'
-import { toNameAndNamespace, readNonEmptyText, readVersionText } from './found-release.ts'
+import { keepLiteralNameAndNamespace, readNonEmptyText, readVersionText } from './found-release.ts'
 import { createJsonFieldReader } from './object-fields.ts'
 import { isVclusterChart } from './vcluster-chart-name.ts'
 import {
@@ -88,7 +88,10 @@ function readRelease(chartSource: ChartSource, allObjects: readonly JsonObject[]
     title: `Argo CD ${kind} ${readNonEmptyText(object, ['metadata', 'name']) ?? ''}`.trim(),
     chart: readChart(chartSource),
     installer: readArgoInstaller(object, applicationPath, fieldReaders),
-    release: toNameAndNamespace(releaseFields.name?.value ?? null, releaseFields.namespace?.value ?? null),
+    release: keepLiteralNameAndNamespace(
+      releaseFields.name?.value ?? null,
+      releaseFields.namespace?.value ?? null,
+    ),
     valuesSourceObjects: valuesFiles.usedObjects,
     notes: [
       ...listIgnoredValuesTextNotes(chartSource),

@@ -40,7 +40,7 @@ interface ScriptContext extends Pick<FoundRelease, 'document'>, KnownFiles {
 
 export interface CommandRelease extends FoundRelease {
   /** The writes that make up the command's values files. */
-  readonly usedWrites: readonly FileWrite[]
+  readonly usedInlineFiles: readonly FileWrite[]
   /**
    * Set if all of the command's values are in files that the script does not write. This alone does not fail
    * the import, because another command of the script may have values. The caller reports this failure only
@@ -101,7 +101,7 @@ export function buildCommandRelease(
       firstLine: command.firstLineIndex,
       lastLine: command.lastLineIndex,
     },
-    usedWrites,
+    usedInlineFiles: usedWrites,
     externalValuesFailure: createFailureIfValuesAreExternal(command, usedWrites),
   }
 }

@@ -3,7 +3,7 @@ import { sha256 } from '../../text/go/encodings.ts'
 import { isObject, type Json } from '../../text/json.ts'
 import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { toNameAndNamespace } from './found-release.ts'
+import { keepLiteralNameAndNamespace } from './found-release.ts'
 import { parseSetOption, type SetOption } from './helm-set.ts'
 import type { ScalarField, ObjectFieldReader } from './object-fields.ts'
 import { buildSetOption, buildSetStringOption } from './set-options.ts'
@@ -100,7 +100,7 @@ function shortenReleaseName(name: string): string {
 function readHelmReleaseObject(helmRelease: ObjectFieldReader): HelmReleaseObject {
   const name = helmRelease.findScalarField('metadata', 'name')?.value ?? null
   const namespace = helmRelease.findScalarField('metadata', 'namespace')?.value ?? null
-  let object: HelmReleaseObject = toNameAndNamespace(name, namespace)
+  let object: HelmReleaseObject = keepLiteralNameAndNamespace(name, namespace)
 
   const storageNamespace = readStorageNamespace(helmRelease)
   if (storageNamespace !== undefined) object = { ...object, storageNamespace }
@@ -115,8 +115,8 @@ function readHelmReleaseObject(helmRelease: ObjectFieldReader): HelmReleaseObjec
  */
 function readStorageNamespace(helmRelease: ObjectFieldReader): string | undefined {
   const namespaceOrPlaceholder = helmRelease.findScalarField('spec', 'storageNamespace')?.value ?? null
-  // `toNameAndNamespace` is called only because it drops placeholders.
-  return toNameAndNamespace(null, namespaceOrPlaceholder).namespace
+  // `keepLiteralNameAndNamespace` is called only because it drops placeholders.
+  return keepLiteralNameAndNamespace(null, namespaceOrPlaceholder).namespace
 }
 
 /** Returns null if the timeout is missing or invalid. */

@@ -13,7 +13,7 @@ import {
 import {
   type FoundRelease,
   buildValuesElsewhereNote,
-  toNameAndNamespace,
+  keepLiteralNameAndNamespace,
   readNonEmptyText,
 } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
@@ -95,7 +95,7 @@ export function readFluxHelmRelease(
     kind: 'flux',
     title: formatTitle(helmRelease, apiVersion),
     chart: readChart(helmReleaseFields, chartSource, allObjects),
-    release: toNameAndNamespace(nameField?.value ?? null, namespaceField?.value ?? null),
+    release: keepLiteralNameAndNamespace(nameField?.value ?? null, namespaceField?.value ?? null),
     installer: addInstallerBehaviour({ tool: 'flux', ...installerObject }, helmRelease, chartSource),
     valuesSourceObjects: chartSource ? [chartSource, ...valuesFrom.usedObjects] : valuesFrom.usedObjects,
     notes: [

@@ -12,7 +12,7 @@ import {
   type InstalledBy,
   createMissingValuesNote,
   createNotIncludedNote,
-  type ReleaseDeclaration,
+  type ReleaseDefinition,
   type ReleaseNameAndNamespace,
 } from './result.ts'
 
@@ -58,7 +58,7 @@ export interface FoundRelease {
    */
   readonly hasUnreproducibleOptions?: boolean
   /** The YAML object or Terraform block that installs the release. */
-  readonly definition?: ReleaseDeclaration
+  readonly definition?: ReleaseDefinition
   /** The Helm revision. If the text has several revisions of a release, the latest one is used. */
   readonly revision?: number
   readonly notes: readonly ImportNote[]
@@ -129,7 +129,10 @@ const isLiteralName = (text: string | null): text is string =>
  * Returns the name and namespace of a release, as far as known. Placeholders (`{{name}}`, `<name>`) count as
  * unknown.
  */
-export function toNameAndNamespace(name: string | null, namespace: string | null): ReleaseNameAndNamespace {
+export function keepLiteralNameAndNamespace(
+  name: string | null,
+  namespace: string | null,
+): ReleaseNameAndNamespace {
   return { ...(isLiteralName(name) && { name }), ...(isLiteralName(namespace) && { namespace }) }
 }
 

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { type FoundRelease, toNameAndNamespace, readNonEmptyText } from './found-release.ts'
+import { type FoundRelease, keepLiteralNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import { applyHelmfileInheritance } from './helmfile.ts'
 import { describeHelmfileInputs } from './helmfile-inputs.ts'
 import { readHelmListItem, readHelmStatusOutput } from './helm-json-releases.ts'
@@ -33,7 +33,7 @@ const maxSearchDepth = 10
  * Searches all maps of a document for releases of the vCluster chart. Maps within a release are not searched.
  * @param kubernetesObjects the objects from which a release may take values, such as ConfigMaps
  */
-export function findReleasesInDocument(
+export function findReleasesOfUnknownTools(
   { value: documentValue, document }: ParsedDocument,
   kubernetesObjects: readonly JsonObject[],
 ): readonly ReleaseResult[] {
@@ -90,7 +90,7 @@ function readReleaseMap(
     kind: 'helm-chart',
     title: name ? t`Release ${name} of the chart ${chart.name}` : t`A release of the chart ${chart.name}`,
     chart: { ...chart, versionSource: t`the version next to the chart` },
-    release: toNameAndNamespace(name, namespace),
+    release: keepLiteralNameAndNamespace(name, namespace),
     // Kustomize runs Helm only to render the chart.
     ...(isKustomizeChart(candidate) && { installer: { tool: 'helm', isRendered: true } }),
     notes: [

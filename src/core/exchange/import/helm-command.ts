@@ -5,7 +5,7 @@ import {
   hasUnreproducibleOption,
   type ParsedCommandOptions,
 } from './command-options.ts'
-import { buildPostRendererNote, toNameAndNamespace } from './found-release.ts'
+import { buildPostRendererNote, keepLiteralNameAndNamespace } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
 import { isLoftChartRepository, isVclusterChart } from './vcluster-chart-name.ts'
 import type { ImportNote } from './result.ts'
@@ -65,7 +65,7 @@ export function parseHelmInstallCommand(options: ParsedCommandOptions): InstallC
     hasUnreproducibleOptions:
       !isPlainPublicInstall(invocation, operands, repository) || hasUnreproducibleOption(options),
     chart: { name: chartName, version: options.getLastValue('version') ?? chartTag, repository },
-    release: toNameAndNamespace(releaseName, options.getLastValue('namespace', 'n')),
+    release: keepLiteralNameAndNamespace(releaseName, options.getLastValue('namespace', 'n')),
     rawReleaseName: releaseName,
     operation: invocation.verb === 'upgrade' ? chooseUpgradeKind(options, canSetValues) : 'install',
     isPreview:

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { type FoundRelease, toNameAndNamespace, readNonEmptyText } from './found-release.ts'
+import { type FoundRelease, keepLiteralNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import { type ImportNote, createCautionNote } from './result.ts'
 
 // Extracts the facts about a release (name, namespace, chart, version, revision and status) from the outputs
@@ -141,7 +141,7 @@ export function readStoredChartAndName(storedRelease: Json): Pick<FoundRelease, 
         readText('chart', 'metadata', 'version') ?? findChartVersionInLabels(readText('manifest') ?? ''),
       versionSource: t`the chart of the release`,
     },
-    release: toNameAndNamespace(readText('name'), readText('namespace')),
+    release: keepLiteralNameAndNamespace(readText('name'), readText('namespace')),
   }
 }
 

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type JsonObject } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
+import { keepLiteralNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import {
   readStoredChartAndName,
   parseHelmFactsFromJson,
@@ -33,7 +33,7 @@ export const readHelmListItem: ReleaseReader = (objectInDocument) => {
     kind: 'helm-output',
     title: t`Release ${facts.name} of the chart ${facts.chart}`,
     chart: { name: facts.chart, version: facts.version, versionSource: t`the chart of the release` },
-    release: toNameAndNamespace(facts.name, facts.namespace ?? null),
+    release: keepLiteralNameAndNamespace(facts.name, facts.namespace ?? null),
     installer: { tool: 'helm' },
     notes: [missingValuesNote, ...listHelmStatusNotes(facts)],
   })

@@ -9,7 +9,7 @@ import { isVclusterChart } from './vcluster-chart-name.ts'
 export interface MatchedValues {
   readonly printedValues: PrintedValues
   /** The facts of each release to which the values may belong. If there are several, the user chooses. */
-  readonly candidateFacts: readonly HelmFacts[]
+  readonly fittingFactSets: readonly HelmFacts[]
 }
 
 // Each output is compared with every release. These limits keep that fast for a huge text. A real session
@@ -35,20 +35,20 @@ export function matchValuesWithFacts(
       .filter((facts) => canBeSameRelease(facts, printedValues.facts))
       .slice(0, maxCandidates)
     const hasReleaseName = printedValues.facts.name !== undefined
-    if (hasReleaseName) return { printedValues, candidateFacts: candidates }
+    if (hasReleaseName) return { printedValues, fittingFactSets: candidates }
 
     // Without a name, we guess: somebody who inspected a release probably asked for its values, too.
     const inspectedCandidates = selectInspectedReleases(candidates, inspectedReleases)
     if (valueSets.length === 1) {
       const bestCandidates = inspectedCandidates.length > 0 ? inspectedCandidates : candidates
-      return { printedValues, candidateFacts: bestCandidates.filter(canBeVclusterRelease) }
+      return { printedValues, fittingFactSets: bestCandidates.filter(canBeVclusterRelease) }
     }
 
     // Several sets of values are paired by position: the first set with the first inspected release, and so
     // on. Releases of other charts are not filtered out, because that would shift the positions.
     const canPairByPosition = inspectedCandidates.length === valueSets.length
     const pairedRelease = canPairByPosition ? inspectedCandidates[index] : undefined
-    return { printedValues, candidateFacts: pairedRelease ? [pairedRelease] : [] }
+    return { printedValues, fittingFactSets: pairedRelease ? [pairedRelease] : [] }
   })
 }
 

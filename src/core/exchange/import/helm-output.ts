@@ -5,7 +5,7 @@ import { cleanPastedOutput } from '../../text/paste/clean-output.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { parseYaml, getYamlErrorReason } from '../../text/values/yaml.ts'
 import { trimAndEndWithNewline } from './embedded-text.ts'
-import { type FoundRelease, toNameAndNamespace } from './found-release.ts'
+import { type FoundRelease, keepLiteralNameAndNamespace } from './found-release.ts'
 import { listHelmStatusNotes, type HelmFacts, explainMissingHelmValues } from './helm-facts.ts'
 import { type PrintedValues, collectHelmOutputs } from './helm-printed.ts'
 import {
@@ -101,8 +101,8 @@ function buildReleasesForValues(
 
   // The command that printed the values can supply facts too, such as the name in `helm get values team-a`.
   const factsFromCommand = match.printedValues.facts
-  if (match.candidateFacts.length > 0) {
-    return match.candidateFacts.map((factSet) =>
+  if (match.fittingFactSets.length > 0) {
+    return match.fittingFactSets.map((factSet) =>
       addFacts(parsedRelease, { ...factsFromCommand, ...factSet }, loggedVersion),
     )
   }
@@ -150,7 +150,7 @@ function addFacts(release: FoundRelease, facts: HelmFacts, loggedVersion: string
   const namedRelease: FoundRelease = {
     ...release,
     chart: { ...release.chart, name: facts.chart ?? null, version: facts.version ?? loggedVersion },
-    release: toNameAndNamespace(facts.name ?? null, facts.namespace ?? null),
+    release: keepLiteralNameAndNamespace(facts.name ?? null, facts.namespace ?? null),
     notes: listHelmStatusNotes(facts),
   }
   return facts.revision === undefined ? namedRelease : { ...namedRelease, revision: Number(facts.revision) }

@@ -7,7 +7,7 @@ import { resolveChartOfArchive, isVclusterChart } from './vcluster-chart-name.ts
 import { findReleasesThatScriptInstalls } from './script.ts'
 import { unrollLoops } from './shell-loops.ts'
 import { readTerraform, type TerraformOptions } from './terraform.ts'
-import { findReleasesInDocument } from './generic-release.ts'
+import { findReleasesOfUnknownTools } from './generic-release.ts'
 
 // Finds the places in a file of a repository that install vCluster, so that their values files can be checked
 // and upgraded.
@@ -53,7 +53,7 @@ function findHelmfileReleases(text: string): readonly FoundRelease[] {
   const { parsedDocuments } = readDocuments(splitDocuments(text).slice(0, inputLimits.documents))
   const noReferencedObjects = [] as const
   const releasesOrFailures = parsedDocuments.flatMap((document) =>
-    findReleasesInDocument(document, noReferencedObjects),
+    findReleasesOfUnknownTools(document, noReferencedObjects),
   )
   // Failures are dropped here. The separate import of the whole file reports them.
   return releasesOrFailures.every((result) => result.ok) ? releasesOrFailures : []

@@ -3,7 +3,7 @@ import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
-import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
+import { keepLiteralNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
 import { mergeReferencedValues } from './references.ts'
 import type { ImportNote } from './result.ts'
@@ -175,7 +175,7 @@ export const readK3sHelmChart: ReleaseReader = (objectInDocument, allObjects) =>
       version: readNonEmptyText(object, ['spec', 'version']),
       versionSource: t`spec.version of the ${objectKind}`,
     },
-    release: toNameAndNamespace(name, namespace),
+    release: keepLiteralNameAndNamespace(name, namespace),
     notes: releaseValues.notes,
     valuesSourceObjects: releaseValues.usedObjects,
   })
@@ -202,7 +202,7 @@ export const readK3sHelmChartConfig: ReleaseReader = (objectInDocument, allObjec
     title: `HelmChartConfig ${name ?? ''}`.trim(),
     // A HelmChartConfig names no chart, so there is no version and no field that it comes from.
     chart: { name: null, version: null, versionSource: '' },
-    release: toNameAndNamespace(name, null),
+    release: keepLiteralNameAndNamespace(name, null),
     notes: releaseValues.notes,
     valuesSourceObjects: releaseValues.usedObjects,
   })

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { type FoundRelease, toNameAndNamespace, readNonEmptyText } from './found-release.ts'
+import { type FoundRelease, keepLiteralNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import {
   findNewestVersionIndex,
   getVersionPath,
@@ -187,7 +187,7 @@ function readReleaseNameAndNamespace(resource: JsonObject): ReleaseNameAndNamesp
   const resourceName = readNonEmptyText(resource, ['metadata', 'name'])
   const resourceNamespace = readNonEmptyText(resource, ['metadata', 'namespace'])
   const isNamedAfterResource = kind === 'VCluster' || kind === 'VirtualCluster'
-  if (isNamedAfterResource) return toNameAndNamespace(resourceName, resourceNamespace)
+  if (isNamedAfterResource) return keepLiteralNameAndNamespace(resourceName, resourceNamespace)
 
   // vCluster Platform writes the name and namespace of the release into `spec.clusterRef`. Until then, we
   // derive both from the name and the project of the instance.
@@ -195,7 +195,7 @@ function readReleaseNameAndNamespace(resource: JsonObject): ReleaseNameAndNamesp
   const project = projectNamespacePattern.exec(resourceNamespace ?? '')?.groups?.['project']
   const canDeriveNamespace = instanceName !== null && project !== undefined
   const derivedNamespace = canDeriveNamespace ? `loft-${project}-v-${instanceName}` : null
-  return toNameAndNamespace(
+  return keepLiteralNameAndNamespace(
     readNonEmptyText(resource, ['spec', 'clusterRef', 'virtualCluster']) ?? instanceName,
     readNonEmptyText(resource, ['spec', 'clusterRef', 'namespace']) ?? derivedNamespace,
   )

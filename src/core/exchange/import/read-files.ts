@@ -9,7 +9,7 @@ import type {
   ImportedRelease,
   ImportOptions,
   ImportResult,
-  ReleaseDeclaration,
+  ReleaseDefinition,
   ReleaseNameAndNamespace,
   ValueLocator,
 } from './result.ts'
@@ -150,7 +150,7 @@ function selectChartVersion(
 }
 
 /** Returns the last Kubernetes object, Terraform block or Helmfile entry that installs the release. */
-function findLastInstallerDefinition(files: readonly ImportedFile[]): ReleaseDeclaration | undefined {
+function findLastInstallerDefinition(files: readonly ImportedFile[]): ReleaseDefinition | undefined {
   for (const { name, fileRelease } of files.toReversed()) {
     const { definition, installer } = fileRelease
     if (!definition) continue

@@ -117,7 +117,7 @@ function createReaderInput(
     options,
     getDocuments,
     getParsedYaml,
-    importEmbeddedFiles,
+    importInlineFiles: importEmbeddedFiles,
   }
 }
 
@@ -142,7 +142,7 @@ function explainMissingRelease({ text, getDocuments, getParsedYaml }: ReaderInpu
 
   // A text can have several releases, so parsing also selects the release for vCluster. The selection is a
   // failure if the text has releases, but none can be selected.
-  const selection = parsedYaml.selectedRelease
+  const selection = parsedYaml.releaseSelection
   if (selection && !selection.ok) return selection
 
   const pasteFailure = explainCommonPasteMistake(getDocuments())

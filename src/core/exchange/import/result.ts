@@ -63,7 +63,7 @@ interface YamlDefinition {
 }
 
 /** The object or block that installs a release, with all of its fields. */
-export type ReleaseDeclaration = {
+export type ReleaseDefinition = {
   /** The name of its file, if several files were imported. */
   readonly file?: string
 } & (TerraformDefinition | YamlDefinition)
@@ -176,7 +176,7 @@ export interface ImportedRelease {
    */
   readonly hasUnknownInputs?: true | undefined
   /** The object or block that installs the release, if the text has one. */
-  readonly definition?: ReleaseDeclaration | undefined
+  readonly definition?: ReleaseDefinition | undefined
   /**
    * The key above vCluster's values, such as `vcluster`, if they belong to a wrapper chart that has vCluster
    * as a dependency.

@@ -104,7 +104,7 @@ function listUnusedValuesNotes(
   inlineValuesFiles: readonly FileWrite[],
   releases: readonly CommandRelease[],
 ): readonly ImportNote[] {
-  const usedInlineFiles = new Set(releases.flatMap((release) => release.usedWrites))
+  const usedInlineFiles = new Set(releases.flatMap((release) => release.usedInlineFiles))
   const unusedInlineFiles = inlineValuesFiles.filter((inlineFile) => !usedInlineFiles.has(inlineFile))
   return unusedInlineFiles
     .slice(0, maxUnusedValuesNotes)

@@ -6,7 +6,7 @@ import { type JsonObject, isObject, type Json, parseJson } from '../../text/json
 import { inputLimits } from '../../text/values/limits.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { countNestedValues, readValues, getYamlErrorReason } from '../../text/values/yaml.ts'
-import { type FoundRelease, toNameAndNamespace, readNonEmptyText } from './found-release.ts'
+import { type FoundRelease, keepLiteralNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import { readStoredChartAndName } from './helm-facts.ts'
 import { readDecodedDataKey } from './references.ts'
 import {
@@ -61,7 +61,7 @@ export const readConfigSecret: ReleaseReader = (objectInDocument) => {
     title: t`Config Secret ${secretName}`,
     includesChartDefaults: true,
     chart: { ...readChartLabel(object), versionSource: t`the chart label of Secret ${secretName}` },
-    release: toNameAndNamespace(
+    release: keepLiteralNameAndNamespace(
       secretName.slice('vc-config-'.length),
       readNonEmptyText(object, ['metadata', 'namespace']),
     ),
@@ -85,14 +85,16 @@ function detectInstaller(object: JsonObject): Pick<FoundRelease, 'installer'> {
     readNonEmptyText(object, ['metadata', 'labels', `helm.toolkit.fluxcd.io/${key}`])
   const fluxName = readFluxLabel('name')
   if (fluxName !== null) {
-    return { installer: { tool: 'flux', ...toNameAndNamespace(fluxName, readFluxLabel('namespace')) } }
+    return {
+      installer: { tool: 'flux', ...keepLiteralNameAndNamespace(fluxName, readFluxLabel('namespace')) },
+    }
   }
   const trackingId = readNonEmptyText(object, ['metadata', 'annotations', 'argocd.argoproj.io/tracking-id'])
   // A tracking ID has no namespace if the Application is in the namespace of Argo CD, which is usually
   // `argocd`.
   const { namespace = 'argocd', name } = argoTrackingIdPattern.exec(trackingId ?? '')?.groups ?? {}
   if (name === undefined) return {}
-  return { installer: { tool: 'argo-cd', ...toNameAndNamespace(name, namespace) } }
+  return { installer: { tool: 'argo-cd', ...keepLiteralNameAndNamespace(name, namespace) } }
 }
 
 /** Matches `vcluster-0.30.1`. Quotes around it are ignored. */

@@ -8,7 +8,7 @@ import {
   buildPostRendererNote,
   buildReusedValuesNote,
   readNonEmptyText,
-  toNameAndNamespace,
+  keepLiteralNameAndNamespace,
   type ReleaseInputs,
 } from './found-release.ts'
 import { type HclBody } from './hcl.ts'
@@ -96,7 +96,7 @@ export function buildTerraformRelease(
     installer: readInstallerSettings(body),
     // This is the block as it is written.
     definition: { format: 'hcl', type, label, body, text: file.text, line: span.firstLine },
-    release: toNameAndNamespace(name, namespace),
+    release: keepLiteralNameAndNamespace(name, namespace),
     valuesOrigin: lastHeredoc ? locateHeredoc(lastHeredoc, file) : null,
     // Values outside the heredoc are written in HCL, and need their own way to find their lines.
     locateNonYamlValue: createHclLocator(file.text, body),

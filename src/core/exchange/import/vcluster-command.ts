@@ -6,7 +6,7 @@ import {
   hasUnreproducibleOption,
   type ParsedCommandOptions,
 } from './command-options.ts'
-import { toNameAndNamespace } from './found-release.ts'
+import { keepLiteralNameAndNamespace } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
 import { isLegacyChart } from './legacy/legacy-format.ts'
 import { type ImportNote, createMissingValuesNote } from './result.ts'
@@ -57,7 +57,7 @@ export function parseVclusterCreateCommand(
       .flatMap((fileList) => fileList.split(',')),
     setOptions: [...convertShortcutOptions(options, isLegacy), ...collectSetOptions(options)],
     chart: { name: getChartName(options, isLegacy), version },
-    release: toNameAndNamespace(releaseName, options.getLastValue('namespace', 'n')),
+    release: keepLiteralNameAndNamespace(releaseName, options.getLastValue('namespace', 'n')),
     // Unlike the name in `release`, the raw name keeps a variable, as in `team-${ID}`.
     rawReleaseName: releaseName,
     operation: options.isSwitchOn('upgrade') ? 'upgrade' : 'install',

@@ -45,7 +45,7 @@ export function getInstallerOperations(
   installer: Pick<InstallerDetails, 'tool' | 'wrapper' | 'isRendered'>,
 ): InstallerOperations {
   const { operations } = installerSupportById[installer.tool]
-  return operations.findIndirectInstallOperations?.(installer) ?? operations
+  return operations.findVariantOperations?.(installer) ?? operations
 }
 
 /** Checks whether an installer undoes manual changes, as Flux and Argo CD do. */

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { separatePossibleSecrets } from '../../cluster/secrets/possible-secrets.ts'
-import { listOmittedSettings, omittedRunningValuesMarker } from '../../cluster/secrets/left-out.ts'
+import { listOmittedSettings, unreliableComparisonMarker } from '../../cluster/secrets/left-out.ts'
 import { isKnownSetting } from '../../cluster/secrets/places.ts'
 import type { Config } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
@@ -41,7 +41,7 @@ export interface OmittedContent {
 
 interface ConfigForUrl {
   /** The config without its possible secrets. */
-  readonly safeConfig: Config
+  readonly allowListedConfig: Config
   /** Null if the URL omits nothing. */
   readonly omittedContent: OmittedContent | null
 }
@@ -51,14 +51,14 @@ export function omitPossibleSecretsForUrl(config: Config): ConfigForUrl {
   const { safeConfig, possibleSecrets, omittedSettings } = separatePossibleSecrets(config)
   // The config itself may have been opened from a URL that omitted something.
   const omittedEarlier = findStillOmittedContent(config)
-  if (possibleSecrets.length === 0) return { safeConfig, omittedContent: omittedEarlier }
+  if (possibleSecrets.length === 0) return { allowListedConfig: safeConfig, omittedContent: omittedEarlier }
 
   const partsWithSecrets = new Set(possibleSecrets.map(({ path }) => findPartOfLocation(path)))
   const parts = omittablePartNames.filter(
     (part) => partsWithSecrets.has(part) || omittedEarlier?.parts.includes(part),
   )
   const settings = [...omittedSettings, ...(omittedEarlier?.settings ?? [])]
-  return { safeConfig, omittedContent: normalizeOmittedContent({ settings, parts }) }
+  return { allowListedConfig: safeConfig, omittedContent: normalizeOmittedContent({ settings, parts }) }
 }
 
 /**
@@ -152,7 +152,7 @@ export function recordOmittedContent(config: Config, { settings, parts }: Omitte
  * because editing the values file does not reset that list.
  */
 function markComparisonAsUnreliable(config: Config): Config {
-  return { ...config, confirmedChecks: [...config.confirmedChecks, omittedRunningValuesMarker] }
+  return { ...config, confirmedChecks: [...config.confirmedChecks, unreliableComparisonMarker] }
 }
 
 /**
@@ -162,7 +162,7 @@ function markComparisonAsUnreliable(config: Config): Config {
 export function findStillOmittedContent(config: Config): OmittedContent | null {
   const settings = listOmittedSettings(config.text, config.overrides).map(({ path }) => path.join('.'))
   const isComparisonUnreliable =
-    config.cluster.previous !== null && config.confirmedChecks.includes(omittedRunningValuesMarker)
+    config.cluster.previous !== null && config.confirmedChecks.includes(unreliableComparisonMarker)
   // The marker does not say which side of the comparison lacks values. We always name the running values.
   if (isComparisonUnreliable) return normalizeOmittedContent({ settings, parts: [runningValuesPart] })
   if (settings.length > 0) return normalizeOmittedContent({ settings, parts: [] })

@@ -161,7 +161,7 @@ export function encodeLink(
 /** Returns the fragment for the address bar, or null if it exceeds the limits of a link. */
 export function encodeAddressBarFragment(config: Config, base: LinkBase): string | null {
   // Keep only the allow-listed settings. Then redact what is left, as for a link.
-  const { safeConfig: allowListedConfig, omittedContent } = omitPossibleSecretsForUrl(config)
+  const { allowListedConfig, omittedContent } = omitPossibleSecretsForUrl(config)
   const { safeConfig } = redactConfigForLink(allowListedConfig)
   const noPlace: LinkPlace = {}
   const linkContent = addOmittedContent(buildLinkContent(safeConfig, base, noPlace), omittedContent)

@@ -6,7 +6,7 @@ import type { ValueCorrection } from '../../cluster/changes/corrections.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { findFindingsOnlyInRelease, hasSimilarFinding } from './findings.ts'
-import { type PlanInput, renderStateWithOtherValues } from './input.ts'
+import { type PlanInput, rerenderWithValues } from './input.ts'
 
 // Values that work with the running chart version may have lint findings with a later one. This file finds
 // the corrections (edits of the values) that remove such findings without a decision of the user.
@@ -45,7 +45,7 @@ export function findAutomaticCorrections(
     if (!correction) break
     corrections.push(correction)
     const overrides = correction.edits.reduce(applyEditToValues, correctedRelease.overrides)
-    correctedRelease = renderStateWithOtherValues(input, correctedRelease, overrides)
+    correctedRelease = rerenderWithValues(input, correctedRelease, overrides)
   }
   return corrections
 }

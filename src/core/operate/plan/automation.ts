@@ -48,7 +48,7 @@ export function buildPauseAndResumeSteps(
   const controls = getInstallerOperations(installer).automaticRollbackOrSync
   if (!controls) return null
   const hasIrreversibleUpgrade = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
-  const wouldSyncUndoStep = controls.turningOffPausesInstaller && steps.some(isStepUndoneBySync)
+  const wouldSyncUndoStep = controls.isAutomaticSync && steps.some(isStepUndoneBySync)
   const needsPause = hasIrreversibleUpgrade || wouldSyncUndoStep
   if (!needsPause) return null
   if (isAutomationOffInInstallerFile(input)) return buildVerifyOnlySteps(controls, installer)
@@ -82,7 +82,7 @@ function buildVerifyOnlySteps(
 }
 
 function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanStep {
-  const isAboutRollbacks = !controls.turningOffPausesInstaller
+  const isAboutRollbacks = !controls.isAutomaticSync
   const blocks: RunbookBlock[] = []
   // Without the installer file, we do not know whether automatic rollbacks are on at all.
   const canBeSkipped = isAboutRollbacks && !input.hasInstallerFile
@@ -93,7 +93,7 @@ function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanSte
 }
 
 function buildResumeStep(input: PlanInput, controls: AutomationControls): PlanStep {
-  const isAboutRollbacks = !controls.turningOffPausesInstaller
+  const isAboutRollbacks = !controls.isAutomaticSync
   const title = isAboutRollbacks ? t`Turn on automatic rollbacks again` : t`Turn on automatic syncs again`
   // An installer without a step of its own only needs its setting back in the installer file.
   const installerStep = controls.buildTurnOnStep?.(getInstallerForCommands(input))
@@ -158,7 +158,7 @@ export function keepArgoCdPaused<Step extends PlanStep>(
 function buildRepeatedPauseBlocks(input: PlanInput): readonly RunbookBlock[] | null {
   const installer = getInstallerForCommands(input)
   const { automaticRollbackOrSync: controls, pauseAndResume } = getInstallerOperations(installer)
-  if (!controls?.turningOffPausesInstaller || !pauseAndResume) return null
+  if (!controls?.isAutomaticSync || !pauseAndResume) return null
   if (isAutomationOffInInstallerFile(input) && controls.buildVerifyOffStep) {
     return convertInstallerStepsToBlocks([controls.buildVerifyOffStep(installer)])
   }

@@ -3,7 +3,7 @@ import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/remedy-s
 import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-objects.ts'
 import type { ChangeToApply } from '../runbook/installers.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
-import { effectStepWriters, type UpgradeContext } from './effect-steps.ts'
+import { effectStepWriters, type StepWriterInput } from './effect-steps.ts'
 import {
   listRequiredStepIds,
   buildRunbookContextOfState,
@@ -14,11 +14,11 @@ import {
 } from './input.ts'
 import { buildRollbackBlocks } from './recovery-steps.ts'
 import {
-  buildPatchStepsWithWarning,
+  buildGitPatchSteps,
   collectPreparationsForStep,
   mainStepId,
   planFileUpdate,
-  planPause,
+  planGitOpsPause,
 } from './step-preparations.ts'
 import { chooseDeploymentEvidence } from './upgrades.ts'
 import { buildHostlessApplyBlocks } from './without-host.ts'
@@ -64,7 +64,7 @@ function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly
     buildCommands,
   }
   // The plan may have a Git patch that changes the user's files. A step before the main step applies it.
-  return [...buildPatchStepsWithWarning(input, upgrade), mainStep]
+  return [...buildGitPatchSteps(input, upgrade), mainStep]
 }
 
 /** Builds the required remedy steps and the main step, each after the preparations that it needs. */
@@ -80,12 +80,14 @@ function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly C
   // There are two preparations: pausing Flux or Argo CD, which would undo changes made by hand, and updating
   // the user's files. A preparation inserts `extraSteps` before the first step that needs it, and puts
   // `notices` at the top of that step.
-  const pause = planPause(stepIds, input, upgrade, { isAlreadyPaused: contextBeforeChange.isGitOpsPaused })
+  const pause = planGitOpsPause(stepIds, input, upgrade, {
+    isAlreadyPaused: contextBeforeChange.isGitOpsPaused,
+  })
   const fileUpdate = planFileUpdate(stepIds, input, upgrade)
   const hasPauseStep = pause.extraSteps.length > 0
 
   // Each step has a "writer", which turns this input into the step's title and commands.
-  const writerInput: UpgradeContext = {
+  const writerInput: StepWriterInput = {
     contextBeforeChange,
     contextAfterChange,
     effects: upgrade.effects,
@@ -145,7 +147,7 @@ function listSecretValuesFiles({ files }: PlanInput, upgrade: PlannedUpgrade): r
 }
 
 /** Returns null for a step that another part of the plan writes, such as a backup. */
-function writeStep(input: PlanInput, stepId: RemedyStepId, writerInput: UpgradeContext): ChangeStep | null {
+function writeStep(input: PlanInput, stepId: RemedyStepId, writerInput: StepWriterInput): ChangeStep | null {
   const writer = effectStepWriters[stepId]
   if (!writer) return null
   if (stepId !== mainStepId)

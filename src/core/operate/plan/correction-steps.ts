@@ -3,14 +3,14 @@ import { applyEditToValues } from '../../apply.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
 import { correctHarmfulEffects, type CorrectedRelease } from '../../cluster/changes/corrections.ts'
 import { summariseEffect } from '../../cluster/changes/effect.ts'
-import { migrateRunningOverrides, correctPinnedImageTag } from '../../cluster/changes/intermediate.ts'
+import { migrateOlderOverrides, correctPinnedImageTag } from '../../cluster/changes/intermediate.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { analyseUpgrade } from '../../cluster/changes/upgrade.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isPathPrefix } from '../../text/values/tree.ts'
 import { runbookBlock } from '../runbook/write.ts'
 import { findAutomaticCorrections, type CorrectionWithReason } from './automatic-corrections.ts'
-import { type PlanInput, type PlanStep, renderStateWithOtherValues } from './input.ts'
+import { type PlanInput, type PlanStep, rerenderWithValues } from './input.ts'
 import { findErrorsNotInRunningRelease } from './findings.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
@@ -22,7 +22,7 @@ import { formatPlanEdit } from './upgrades.ts'
 // - A "version error" is an error that the new chart would report even without the user's edits.
 // - A "harmful effect" is something that the upgrade would do to the running cluster, such as losing data.
 
-export interface CorrectedValues {
+export interface CorrectionReport {
   /** One step for each correction. */
   readonly correctionSteps: readonly PlanStep[]
   /** The result of the corrections for the main upgrade: its new `release`, and the `effects` that remain. */
@@ -35,7 +35,7 @@ export interface CorrectedValues {
  * Corrects the new values, and returns a step of the plan for each correction.
  * @param precedingRelease the last intermediate version, or the running release if there is none
  */
-export function correctNewValues(input: PlanInput, precedingRelease: RenderedRelease): CorrectedValues {
+export function correctNewValues(input: PlanInput, precedingRelease: RenderedRelease): CorrectionReport {
   const { newRelease } = input
 
   // 1. Update an image tag that is pinned to the running version.
@@ -53,7 +53,7 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
   const correctionResult = correctHarmfulEffects(
     precedingRelease,
     partlyCorrectedRelease,
-    (overrides: JsonObject) => renderStateWithOtherValues(input, newRelease, overrides),
+    (overrides: JsonObject) => rerenderWithValues(input, newRelease, overrides),
   )
   const fullyCorrectedRelease = correctionResult.release
   const effectCorrections = correctionResult.corrections.map((correction) => ({
@@ -80,8 +80,8 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
 function findVersionErrorRuleIds(input: PlanInput): ReadonlySet<string> {
   const { runningRelease, newRelease } = input
   if (runningRelease.catalog.minor === newRelease.catalog.minor) return new Set()
-  const { values: runningValues } = migrateRunningOverrides(runningRelease.overrides, newRelease.catalog)
-  const newChartWithRunningValues = renderStateWithOtherValues(input, newRelease, runningValues)
+  const { values: runningValues } = migrateOlderOverrides(runningRelease.overrides, newRelease.catalog)
+  const newChartWithRunningValues = rerenderWithValues(input, newRelease, runningValues)
   const errors = findErrorsNotInRunningRelease(input, newChartWithRunningValues)
   return new Set(errors.map(({ rule }) => rule))
 }
@@ -99,7 +99,7 @@ function renderWithCorrections(
   const { newRelease } = input
   const edits = corrections.flatMap((correction) => correction.edits)
   if (edits.length === 0) return newRelease
-  return renderStateWithOtherValues(input, newRelease, edits.reduce(applyEditToValues, newRelease.overrides))
+  return rerenderWithValues(input, newRelease, edits.reduce(applyEditToValues, newRelease.overrides))
 }
 
 function buildCorrectionStep(

@@ -4,14 +4,14 @@ import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/remedy-steps.ts'
 import { commandsIn, factsOf, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { listProgramCalls } from '../runbook/write.ts'
-import { effectStepWriters, buildRecreatedObjectsWarning, type UpgradeContext } from './effect-steps.ts'
+import { effectStepWriters, buildRecreatedObjectsWarning, type StepWriterInput } from './effect-steps.ts'
 
 const [sqlite, deployed, embedded] = [
   await factsOf('embedded SQLite'),
   await factsOf('deployed etcd'),
   await factsOf('embedded etcd'),
 ]
-const usual: UpgradeContext = {
+const usual: StepWriterInput = {
   contextBeforeChange: sqlite,
   contextAfterChange: sqlite,
   installer: { tool: 'helm', name: 'shop', namespace: 'team' },
@@ -19,7 +19,7 @@ const usual: UpgradeContext = {
   effects: [],
   rollback: [],
 }
-const blocksOf = (step: RemedyStepId, more: Partial<UpgradeContext>) =>
+const blocksOf = (step: RemedyStepId, more: Partial<StepWriterInput>) =>
   effectStepWriters[step]?.blocks({ ...usual, ...more }) ?? []
 const callsOf = (...step: Parameters<typeof blocksOf>): readonly string[] =>
   listProgramCalls(blocksOf(...step)).map(({ program, args }) => [program, ...args].join(' '))

@@ -30,7 +30,7 @@ import { buildDeleteCopiesBlocks } from './synced-copies.ts'
  * Input for the steps of one upgrade. `ChangeToApply` adds `contextAfterChange`, the installation after the
  * upgrade.
  */
-export interface UpgradeContext extends ChangeToApply {
+export interface StepWriterInput extends ChangeToApply {
   /** The installation that runs before the upgrade. */
   readonly contextBeforeChange: RunbookContext
   readonly effects: readonly ChangeEffect[]
@@ -39,8 +39,8 @@ export interface UpgradeContext extends ChangeToApply {
 }
 
 interface StepWriter {
-  readonly title: (context: UpgradeContext) => string
-  readonly blocks: (context: UpgradeContext) => readonly RunbookBlock[]
+  readonly title: (context: StepWriterInput) => string
+  readonly blocks: (context: StepWriterInput) => readonly RunbookBlock[]
 }
 
 const claimOwnerColumns = 'custom-columns=CLAIM:.metadata.name,OWNER:.metadata.ownerReferences[*].name'
@@ -260,7 +260,7 @@ function needsStep(effects: readonly ChangeEffect[], stepId: RemedyStepId): bool
 
 /** Lists the running workloads (control plane, etcd) that a step applies to. */
 function findAffectedWorkloads(
-  { contextBeforeChange, effects }: UpgradeContext,
+  { contextBeforeChange, effects }: StepWriterInput,
   stepId: RemedyStepId,
 ): readonly NamedWorkload[] {
   // An effect that names no component concerns the control plane.
@@ -281,7 +281,7 @@ function buildStopControlPlaneBlock(installation: RunbookContext): RunbookBlock 
   )
 }
 
-function buildMoveDataBlocks({ contextBeforeChange }: UpgradeContext): readonly RunbookBlock[] {
+function buildMoveDataBlocks({ contextBeforeChange }: StepWriterInput): readonly RunbookBlock[] {
   const blocks = [buildStopControlPlaneBlock(contextBeforeChange)]
   if (contextBeforeChange.topology.store === 'external-database') {
     // A backup can also save the Helm values. This step needs only the database, so it passes no commands for
@@ -298,7 +298,7 @@ function buildMoveDataBlocks({ contextBeforeChange }: UpgradeContext): readonly 
 }
 
 /** Returns the commands that give each volume claim of a workload its new size. */
-function buildExpandCommands(context: UpgradeContext, workload: NamedWorkload): readonly PrintedCommand[] {
+function buildExpandCommands(context: StepWriterInput, workload: NamedWorkload): readonly PrintedCommand[] {
   const sizesByTemplateName = readNewClaimSizes(context, workload)
   const commands: PrintedCommand[] = []
   for (const podName of workload.pods) {
@@ -314,7 +314,7 @@ function buildExpandCommands(context: UpgradeContext, workload: NamedWorkload): 
 
 /** Returns the new claim sizes of a workload, by the name of the claim template. */
 function readNewClaimSizes(
-  { contextAfterChange }: UpgradeContext,
+  { contextAfterChange }: StepWriterInput,
   { name }: NamedWorkload,
 ): ReadonlyMap<string, string> {
   const newWorkload = [contextAfterChange.controlPlane, contextAfterChange.deployedEtcd].find(
@@ -329,7 +329,7 @@ function readNewClaimSizes(
   )
 }
 
-function buildDeleteServiceBlocks({ contextBeforeChange }: UpgradeContext): readonly RunbookBlock[] {
+function buildDeleteServiceBlocks({ contextBeforeChange }: StepWriterInput): readonly RunbookBlock[] {
   const deleteBlock = runbookBlock.titledCommand(
     t`Delete the Service`,
     kubectl(contextBeforeChange, 'delete', `service/${contextBeforeChange.config.release.name}`, [
@@ -347,7 +347,7 @@ function buildDeleteServiceBlocks({ contextBeforeChange }: UpgradeContext): read
 }
 
 /** Returns the instructions for the upgrade itself, followed by a restart if the Service was recreated. */
-function buildApplyAndRestartBlocks(context: UpgradeContext): readonly RunbookBlock[] {
+function buildApplyAndRestartBlocks(context: StepWriterInput): readonly RunbookBlock[] {
   const applyBlocks = buildApplyAndVerifyBlocks(context)
   if (!needsStep(context.effects, 'orphan-service')) return applyBlocks
   const restartBlock = runbookBlock.titledCommand(
@@ -369,7 +369,7 @@ function buildApplyAndRestartBlocks(context: UpgradeContext): readonly RunbookBl
 function buildTwoControlPlanesWarning({
   contextBeforeChange,
   contextAfterChange,
-}: UpgradeContext): readonly RunbookBlock[] {
+}: StepWriterInput): readonly RunbookBlock[] {
   if (contextBeforeChange.controlPlane.kind === contextAfterChange.controlPlane.kind) return []
   return [
     runbookBlock.warning(
@@ -384,7 +384,7 @@ function buildTwoControlPlanesWarning({
  */
 export function buildRecreatedObjectsWarning({
   effects,
-}: Pick<UpgradeContext, 'effects'>): readonly RunbookBlock[] {
+}: Pick<StepWriterInput, 'effects'>): readonly RunbookBlock[] {
   const recreatesObject = needsStep(effects, 'orphan-statefulset') || needsStep(effects, 'orphan-service')
   if (!recreatesObject) return []
   return [
@@ -402,7 +402,7 @@ function buildRemoveMigrationFlagBlocks({
   contextAfterChange,
   installer,
   valuesFile,
-}: UpgradeContext): readonly RunbookBlock[] {
+}: StepWriterInput): readonly RunbookBlock[] {
   const installationWithoutEtcd = { ...contextAfterChange, deployedEtcd: null }
   const etcdObjects = contextAfterChange.view.manifests
     .filter(({ source }) => source.includes('templates/etcd-'))
@@ -423,7 +423,7 @@ function buildRemoveMigrationFlagBlocks({
   ]
 }
 
-function buildDeleteEtcdClaimsBlocks({ contextBeforeChange }: UpgradeContext): readonly RunbookBlock[] {
+function buildDeleteEtcdClaimsBlocks({ contextBeforeChange }: StepWriterInput): readonly RunbookBlock[] {
   const oldEtcd = contextBeforeChange.deployedEtcd
   if (!oldEtcd) return []
   return [

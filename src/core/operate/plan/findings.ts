@@ -173,7 +173,7 @@ function getSimilarityKeyWithPaths(finding: Finding): string {
  * Lists the errors and warnings that the upgrade adds. For an intermediate release, only the known bugs of
  * its chart version count.
  */
-export function collectFindingsForReport(
+export function collectAddedFindings(
   input: FindingsInput,
   newRelease: RenderedRelease,
   intermediateReleases: readonly RenderedRelease[] = [],

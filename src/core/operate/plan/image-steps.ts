@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { canRenderChartExactly } from '../../chart/catalog/seen-releases.ts'
 import { listApproximatedChartVersions } from '../../cluster/changes/image-versions.ts'
-import { migrateRunningOverrides } from '../../cluster/changes/intermediate.ts'
+import { migrateOlderOverrides } from '../../cluster/changes/intermediate.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { imagePaths, listMirroredImages, defaultRegistrySettingPath } from '../../cluster/topology/images.ts'
 import { valuePaths } from '../../cluster/topology/paths.ts'
@@ -64,7 +64,7 @@ function needsNewDigest(input: PlanInput, plannedRelease: RenderedRelease, path:
   const planned = readTagSetting(plannedRelease.overrides, path)
   if (planned.tag === '') return false
   // The running values are migrated to the planned chart, in case the setting had another path before.
-  const { values: runningValues } = migrateRunningOverrides(
+  const { values: runningValues } = migrateOlderOverrides(
     input.runningRelease.overrides,
     plannedRelease.catalog,
   )

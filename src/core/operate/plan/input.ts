@@ -162,7 +162,7 @@ export function findMatchingChart(
  * state inherits the deployment mode of the running state, because `overrides` may not show that mode.
  * @param names the name and namespace of the release
  */
-export const renderNewState = (
+export const renderState = (
   { config, fastEncodings, runningRelease }: PlanInput,
   chart: LoadedChart,
   overrides: JsonObject,
@@ -173,11 +173,11 @@ export const renderNewState = (
 })
 
 /** Renders an existing state again, with other values. */
-export const renderStateWithOtherValues = (
+export const rerenderWithValues = (
   input: PlanInput,
   state: RenderedRelease,
   overrides: JsonObject,
-): RenderedRelease => renderNewState(input, findMatchingChart(input, state), overrides)
+): RenderedRelease => renderState(input, findMatchingChart(input, state), overrides)
 
 /** The name and namespace of the release as printed commands show them. */
 type PrintedNames = Release
@@ -221,7 +221,7 @@ export function renderStateWithPrintedNames(
   const hasSameNames = printedNames.name === name && printedNames.namespace === namespace
   return hasSameNames
     ? state
-    : renderNewState(input, findMatchingChart(input, state), state.overrides, printedNames)
+    : renderState(input, findMatchingChart(input, state), state.overrides, printedNames)
 }
 
 /**
@@ -265,5 +265,5 @@ function buildClusterWithInstaller(
  */
 function doesPlanPauseInstaller(installer: InstallerDetails): boolean {
   const { automaticRollbackOrSync } = getInstallerOperations(installer)
-  return automaticRollbackOrSync?.turningOffPausesInstaller === true
+  return automaticRollbackOrSync?.isAutomaticSync === true
 }

@@ -2,11 +2,11 @@ import { isTestedKubernetesVersion } from '../../chart/facts/support.ts'
 import {
   isKubernetesPinChanged,
   type KubernetesMinorUpgrade,
-  listKubernetesMinorsToTarget,
-  listKubernetesMinorsIfUntested,
+  listKubernetesUpgradesToTarget,
+  listKubernetesUpgradesIfUntested,
 } from '../../cluster/changes/kubernetes-upgrade-path.ts'
-import type { CorrectedValues } from './correction-steps.ts'
-import { type PlanInput, type PlannedUpgrade, renderStateWithOtherValues } from './input.ts'
+import type { CorrectionReport } from './correction-steps.ts'
+import { type PlanInput, type PlannedUpgrade, rerenderWithValues } from './input.ts'
 import { toPlannedKubernetesUpgrades } from './upgrades.ts'
 
 // A plan first upgrades the chart. This file plans the upgrades of Kubernetes that follow, one for each of
@@ -21,7 +21,7 @@ import { toPlannedKubernetesUpgrades } from './upgrades.ts'
 /** The situation after the upgrades of the chart. */
 interface ChartUpgradeResult {
   /** Its `outcome` lists the corrections, and has the state that results from them. */
-  readonly correctedValues: CorrectedValues
+  readonly correctionReport: CorrectionReport
   /** True if the last upgrade of the chart was left out, because only Kubernetes would have changed. */
   readonly isOnlyKubernetesLeft: boolean
   /** The file that the user edits for each upgrade of Kubernetes. */
@@ -36,20 +36,20 @@ export function planKubernetesAfterChart(
   const { runningRelease: runningState, newRelease: wantedState } = input
   const { isOnlyKubernetesLeft, file } = chartUpgradeResult
   // The state after the chart upgrade is the wanted state with the corrections.
-  const { release: stateAfterChartUpgrade, corrections } = chartUpgradeResult.correctedValues.outcome
+  const { release: stateAfterChartUpgrade, corrections } = chartUpgradeResult.correctionReport.outcome
   // Each correction names the effect that it avoids. `kubernetes-skips` is the skipping of a minor version.
   const isHeldBack = corrections.some(({ effect }) => effect.name === 'kubernetes-skips')
 
   // First list the minor versions of Kubernetes to go through, each with the edit that selects it.
   let kubernetesMinors: readonly KubernetesMinorUpgrade[] = []
   if (isHeldBack) {
-    kubernetesMinors = listKubernetesMinorsToTarget(stateAfterChartUpgrade, wantedState)
+    kubernetesMinors = listKubernetesUpgradesToTarget(stateAfterChartUpgrade, wantedState)
   } else if (runningState.catalog.minor !== wantedState.catalog.minor) {
     // If the pinned version is untested, the list leads to the default version of the new chart. The callback
     // renders the new chart without the pin, to find that default.
-    kubernetesMinors = listKubernetesMinorsIfUntested(
+    kubernetesMinors = listKubernetesUpgradesIfUntested(
       stateAfterChartUpgrade,
-      (valuesWithoutPin) => renderStateWithOtherValues(input, wantedState, valuesWithoutPin),
+      (valuesWithoutPin) => rerenderWithValues(input, wantedState, valuesWithoutPin),
       isTestedKubernetesVersion,
     )
   }

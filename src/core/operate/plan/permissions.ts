@@ -9,7 +9,7 @@ import {
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
-  renderStateWithOtherValues,
+  rerenderWithValues,
 } from './input.ts'
 
 // Users can maintain the RBAC rules of the control plane themselves. If a new version or setting needs more
@@ -159,7 +159,7 @@ function isRoleDisabled(values: RenderedRelease['overrides'], { valuesKey }: Cha
 function readChartPermissions(input: PlanInput, release: RenderedRelease, role: ChartRole): VerbsByResource {
   let overrides = unsetAtPath(release.overrides, ['rbac', role.valuesKey, 'enabled'])
   overrides = unsetAtPath(overrides, ['rbac', role.valuesKey, 'overwriteRules'])
-  return readPermissions(renderStateWithOtherValues(input, release, overrides), role)
+  return readPermissions(rerenderWithValues(input, release, overrides), role)
 }
 
 /** Returns the permissions that the rendered objects of the role's kind grant. */

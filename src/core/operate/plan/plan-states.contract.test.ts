@@ -8,7 +8,7 @@ import { loadChartOfMinor } from '../../chart/load-version.ts'
 import { getEffectGroup } from '../../cluster/changes/effect.ts'
 import { listChangeEffects } from '../../cluster/changes/effects.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
-import { migrateRunningOverrides } from '../../cluster/changes/intermediate.ts'
+import { migrateOlderOverrides } from '../../cluster/changes/intermediate.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
@@ -77,7 +77,7 @@ describe('recorded values', async () => {
       const catalog = (await loadCatalog(target)) as Catalog
       const { upgrades, steps } = await planBetween(
         [minor, values],
-        [target, migrateRunningOverrides(values, catalog).values],
+        [target, migrateOlderOverrides(values, catalog).values],
       )
       const commands = steps.flatMap(({ blocks }) => blocks.filter(({ kind }) => kind === 'command'))
       // Without a way, there is a reason and no command.

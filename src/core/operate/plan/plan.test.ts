@@ -9,7 +9,7 @@ import { defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import { commandsIn, withoutGuard } from '../runbook/stores/stand-ins.fixture.ts'
-import { collectFindingsForReport } from './findings.ts'
+import { collectAddedFindings } from './findings.ts'
 import { blocksOfStep, planBetween } from './plan-between.fixture.ts'
 import type { Plan, PlanStep } from './plan.ts'
 import { endsOf, isExhaustive, sampleOf } from '../../../testing/test-depth.setup.ts'
@@ -262,7 +262,7 @@ test('a defect of the versions on the way is shown once', async () => {
   if (!chart) throw new Error('no chart')
   const [from, to] = [await renderedState('0.21', {}), await renderedState('0.24', values)]
   const between = [await renderedState('0.22', values), await renderedState('0.23', values)]
-  const { warnings } = collectFindingsForReport(
+  const { warnings } = collectAddedFindings(
     { config: defaultConfig, chart, runningRelease: from },
     to,
     between,

@@ -3,12 +3,8 @@ import type { HostCheck } from '../../checks/host-checks.ts'
 import { type ChangeEffect, createEffect } from '../../cluster/changes/effect.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { type IntermediateUpgrade, planIntermediateUpgrades } from '../../cluster/changes/intermediate.ts'
-import {
-  type PlanReportFindings,
-  findErrorsNotInRunningRelease,
-  collectFindingsForReport,
-} from './findings.ts'
-import { type PlanFile, type PlanInput, type PlannedUpgrade, type PlanStep, renderNewState } from './input.ts'
+import { type PlanReportFindings, findErrorsNotInRunningRelease, collectAddedFindings } from './findings.ts'
+import { type PlanFile, type PlanInput, type PlannedUpgrade, type PlanStep, renderState } from './input.ts'
 import {
   buildImpossibleUpgradeSteps,
   buildHarmfulFilesStep,
@@ -18,7 +14,7 @@ import { buildUpgradeAndRecoverySteps } from './cluster-steps.ts'
 import {
   buildInvalidValuesSteps,
   buildMigrationSteps,
-  type CorrectedValues,
+  type CorrectionReport,
   correctNewValues,
 } from './correction-steps.ts'
 import { addGuardsAndRemoveRepeats } from './finish-steps.ts'
@@ -35,7 +31,7 @@ export type { RunbookBlock, RunbookCommandBlock } from '../runbook/write.ts'
 export { describePlanRestarts } from './restarts.ts'
 export { doesCommandTakeValuesFile, getDefaultInstallerFileName } from './files.ts'
 export { isRecoveryStep } from './recovery-steps.ts'
-export { collectFindingsForReport, type PlanReportWarning } from './findings.ts'
+export { collectAddedFindings, type PlanReportWarning } from './findings.ts'
 export type { HowToApplyUpgrade, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
 export { describeVersionChange } from './main-step.ts'
 
@@ -108,7 +104,7 @@ function draftPlan(input: PlanInput): PlanWithoutSteps {
     to: input.newRelease,
     effects: [],
     newHostChecks: [],
-    findings: collectFindingsForReport(input, input.newRelease, intermediateStates),
+    findings: collectAddedFindings(input, input.newRelease, intermediateStates),
     dependsOnHostVersion,
   }
 }
@@ -127,7 +123,7 @@ function listIntermediateUpgrades(input: PlanInput): readonly IntermediateUpgrad
   const conversion = input.hasLegacyValuesFormat ? [planLegacyConversion(input.runningRelease)] : []
   const upgrades = planIntermediateUpgrades(input.runningRelease, input.newRelease, {
     targetChart: input.chart,
-    render: (chart, overrides) => renderNewState(input, chart, overrides),
+    render: (chart, overrides) => renderState(input, chart, overrides),
     listRuleCorrections: (state) => findAutomaticCorrections(input, state),
   })
   return [...conversion, ...upgrades]
@@ -214,7 +210,7 @@ function correctAndCompletePlan(input: PlanInput, draft: PlanWithoutSteps): Plan
 function completePlanWithUpgrades(
   input: PlanInput,
   draft: PlanWithoutSteps,
-  correctionReport: CorrectedValues,
+  correctionReport: CorrectionReport,
   fixByHandSteps: readonly PlanStep[],
 ): Plan {
   const { intermediateUpgrades } = draft

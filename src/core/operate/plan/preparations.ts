@@ -27,7 +27,7 @@ import {
   getInstallerForCommands,
   getPrintedNames,
   renderStateWithPrintedNames,
-  renderStateWithOtherValues,
+  rerenderWithValues,
 } from './input.ts'
 import { buildKnownDefectWarnings } from './known-defects.ts'
 import { buildPatchCheckBlocks } from './patch-steps.ts'
@@ -150,7 +150,7 @@ function listHostChecksOfRelease(input: PlanInput, release: RenderedRelease) {
  */
 function lacksNeededClusterRole(input: PlanInput, release: RenderedRelease): boolean {
   const renderObjects = (overrides: JsonObject): readonly JsonObject[] => {
-    const { manifests } = renderStateWithOtherValues(input, release, overrides)
+    const { manifests } = rerenderWithValues(input, release, overrides)
     return manifests.map(({ object }) => object).filter((object) => !!object)
   }
   return needsDisabledClusterRole(release, renderObjects)

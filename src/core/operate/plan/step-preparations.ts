@@ -52,7 +52,7 @@ const stepsThatDepartFromGit: ReadonlySet<RemedyStepId> = new Set([
  * Plans to pause the GitOps tool before the first change by hand. That is also the last moment to tell the
  * user of a coming restart, while the cluster is still untouched.
  */
-export function planPause(
+export function planGitOpsPause(
   stepIds: readonly RemedyStepId[],
   input: PlanInput,
   upgrade: PlannedUpgrade,
@@ -104,7 +104,7 @@ export function planFileUpdate(
   const isForManualStep = forStepId !== mainStepId
   return {
     forStepId,
-    extraSteps: buildPatchStepsWithWarning(input, upgrade),
+    extraSteps: buildGitPatchSteps(input, upgrade),
     notices: isForManualStep ? buildPrepareFilesWarning(input) : [],
   }
 }
@@ -114,7 +114,7 @@ export function planFileUpdate(
  * be undone, the step starts with a warning. The main step would be too late for that, because a GitOps tool
  * may upgrade as soon as the files are committed.
  */
-export function buildPatchStepsWithWarning(input: PlanInput, upgrade: PlannedUpgrade): readonly PlanStep[] {
+export function buildGitPatchSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly PlanStep[] {
   return buildEditFilesSteps(input, upgrade).map((step) => ({
     ...step,
     blocks: [...buildPointOfNoReturnWarning(upgrade), ...step.blocks],

@@ -2,7 +2,7 @@ import { isSameRenderedRelease } from '../../cluster/changes/effects.ts'
 import type { IntermediateUpgrade } from '../../cluster/changes/intermediate.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { analyseUpgrade } from '../../cluster/changes/upgrade.ts'
-import type { CorrectedValues } from './correction-steps.ts'
+import type { CorrectionReport } from './correction-steps.ts'
 import { chooseStateFiles, doesCommandTakeValuesFile, getNewStateFile } from './files.ts'
 import type { PlanFile, PlanInput, PlannedUpgrade } from './input.ts'
 import { planKubernetesAfterChart } from './kubernetes-after-chart.ts'
@@ -18,7 +18,7 @@ interface UpgradeSequenceRequest {
   readonly intermediateUpgrades: readonly IntermediateUpgrade[]
   readonly stateBeforeMainUpgrade: RenderedRelease
   /** The edits that keep the new values from doing harm. Its `outcome` has the state after those edits. */
-  readonly correctionReport: CorrectedValues
+  readonly correctionReport: CorrectionReport
 }
 
 interface UpgradeSequence {
@@ -52,7 +52,7 @@ export function planUpgradeSequence(
   const chartUpgrades = planChartUpgrades(input, intermediateUpgrades, mainUpgrade, chosenFiles)
   // The upgrades of Kubernetes go on with the file that was applied last.
   const kubernetesUpgrades = planKubernetesAfterChart(input, {
-    correctedValues: correctionReport,
+    correctionReport,
     isOnlyKubernetesLeft: isMainUpgradeEmpty,
     file: chartUpgrades.at(-1)?.file ?? getNewStateFile(input),
   })

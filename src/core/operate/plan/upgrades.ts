@@ -3,7 +3,7 @@ import { applyEditToValues } from '../../apply.ts'
 import type { EffectId } from '../../cluster/changes/effect-kinds.ts'
 import { type ChangeEffect, getEffectGroup, summariseEffect } from '../../cluster/changes/effect.ts'
 import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
-import { migrateRunningOverrides, type IntermediateUpgrade } from '../../cluster/changes/intermediate.ts'
+import { migrateOlderOverrides, type IntermediateUpgrade } from '../../cluster/changes/intermediate.ts'
 import type { KubernetesMinorUpgrade } from '../../cluster/changes/kubernetes-upgrade-path.ts'
 import { describeSettingMove } from '../../cluster/changes/rows.ts'
 import {
@@ -16,7 +16,7 @@ import type { Edit } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
 import type { ChangeToApply } from '../runbook/installers.ts'
 import { type StateFiles, getNewStateFile } from './files.ts'
-import { type PlanInput, type PlannedUpgrade, renderStateWithOtherValues } from './input.ts'
+import { type PlanInput, type PlannedUpgrade, rerenderWithValues } from './input.ts'
 import {
   readKubernetesTag,
   switchesToOrFromGuessedHostVersion,
@@ -89,7 +89,7 @@ export function toPlannedKubernetesUpgrades(
   const upgrades: PlannedUpgrade[] = []
   for (const { kubeMinor, edit } of minorUpgrades) {
     const from = upgrades.at(-1)?.to ?? startState
-    const to = renderStateWithOtherValues(input, from, applyEditToValues(from.overrides, edit))
+    const to = rerenderWithValues(input, from, applyEditToValues(from.overrides, edit))
     const upgrade = analyseUpgrade(from, to)
     upgrades.push({
       ...upgrade,
@@ -146,7 +146,7 @@ function describeValueChanges(
   corrections: IntermediateUpgrade['valueCorrections'],
   laterStates: readonly RenderedRelease[],
 ): readonly string[] {
-  const { moves, droppedPaths } = migrateRunningOverrides(from.overrides, to.catalog)
+  const { moves, droppedPaths } = migrateOlderOverrides(from.overrides, to.catalog)
   // A correction is left out if the values already have it before this upgrade.
   const effectiveCorrections = corrections.filter(({ edits }) =>
     edits.some((edit) => changesValue(from, edit)),

@@ -12,7 +12,7 @@ import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import { findLineIndex, indexTextPositions } from '../../../core/text/values/positions.ts'
 import { type LineLocator, toPlainJson, type TracedMap, type TracedScalar } from '../traced.ts'
 import { MarkedValueFactory } from './marked-values.ts'
-import { MarkerRegistry, stripMarkers } from './markers.ts'
+import { MarkerRegistry, removeMarkerCharacters } from './markers.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
 import { TracingEvaluator } from './tracing-evaluator.ts'
 import { WorkBudget } from '../../../core/text/go/template/work-budget.ts'
@@ -100,7 +100,7 @@ function createOutputLocator(
       String(template.value),
       valueFactory.toMarkedData(parameters),
     )
-    if (stripMarkers(markedOutput) !== expectedOutput) return undefined
+    if (removeMarkerCharacters(markedOutput) !== expectedOutput) return undefined
     return markerRegistry.createLocator(markedOutput, template.location)
   } catch (error) {
     if (error instanceof HelmError) return undefined

@@ -8,7 +8,7 @@ import {
 } from '../../../core/text/go/template/value.ts'
 import { parseTracedYaml } from '../read-traced.ts'
 import type { FileLine, TracedMap, TracedValue } from '../traced.ts'
-import { findMarkerInValue, MarkedValue, type MarkerRegistry, stripMarkers } from './markers.ts'
+import { findMarkerInValue, MarkedValue, type MarkerRegistry, removeMarkerCharacters } from './markers.ts'
 
 // Adds markers to the data of a Go template, and removes them. A marker is an invisible character that stands
 // for a line of the user's files. A scalar carries its marker in one of two ways:
@@ -67,7 +67,7 @@ export class MarkedValueFactory {
     // A scalar without a marker in the text gets a location without a file name, and so is not wrapped.
     const unknownLocation: FileLine = { file: '', line: 1 }
     const locateByMarker = this.markerRegistry.createLocator(markedText, unknownLocation)
-    const result = parseTracedYaml(stripMarkers(markedText), locateByMarker)
+    const result = parseTracedYaml(removeMarkerCharacters(markedText), locateByMarker)
     if (!result.ok) return null
     const [document] = result.documents
     return document?.kind === 'map' ? this.toMarkedData(document) : null
@@ -75,14 +75,14 @@ export class MarkedValueFactory {
 }
 
 /** Returns the scalar inside a `MarkedValue`, and any other value unchanged. */
-export function unwrapMarkedValue(value: unknown): unknown {
+export function removeWrapper(value: unknown): unknown {
   return value instanceof MarkedValue ? value.data : value
 }
 
 /** Removes the wrapper of a scalar, and the markers in its text. A list or map is returned unchanged. */
 export function removeTopLevelMarkers(value: unknown): unknown {
-  const unwrappedValue = unwrapMarkedValue(value)
-  return typeof unwrappedValue === 'string' ? stripMarkers(unwrappedValue) : unwrappedValue
+  const unwrappedValue = removeWrapper(value)
+  return typeof unwrappedValue === 'string' ? removeMarkerCharacters(unwrappedValue) : unwrappedValue
 }
 
 /** Removes all wrappers and markers from a value, at any depth. */

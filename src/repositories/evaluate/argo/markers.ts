@@ -86,7 +86,7 @@ export class MarkedValue extends GoObject {
   }
 }
 
-export const stripMarkers = (text: string): string => text.replace(markerPattern, '')
+export const removeMarkerCharacters = (text: string): string => text.replace(markerPattern, '')
 
 export const hasMarker = (text: string): boolean => text.search(markerPattern) >= 0
 

@@ -26,7 +26,7 @@ import {
   type TracedValue,
   traceJson,
 } from '../traced.ts'
-import { MarkerRegistry, stripMarkers } from './markers.ts'
+import { MarkerRegistry, removeMarkerCharacters } from './markers.ts'
 import { NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import {
   canRenderInstallerObjects,
@@ -184,7 +184,7 @@ function createOutputLocator(
 ): LineLocator {
   const templateStart = { file: templateFilePath, line: 1 }
   const markedText = outputsByTemplateName.get(output.source)
-  const areMarkersUsable = markedText !== undefined && stripMarkers(markedText) === output.text
+  const areMarkersUsable = markedText !== undefined && removeMarkerCharacters(markedText) === output.text
   return areMarkersUsable ? markerRegistry.createLocator(markedText, templateStart) : () => templateStart
 }
 

@@ -15,7 +15,7 @@ import {
   markSerializedValue,
   removeAllMarkers,
   removeTopLevelMarkers,
-  unwrapMarkedValue,
+  removeWrapper,
 } from './marked-values.ts'
 import {
   findMarkerInText,
@@ -24,7 +24,7 @@ import {
   MarkedValue,
   markLinesByOffset,
   markUnmarkedLines,
-  stripMarkers,
+  removeMarkerCharacters,
 } from './markers.ts'
 import type { TextStatement } from '../../../core/text/go/template/syntax-tree.ts'
 
@@ -93,7 +93,7 @@ const passThroughFunctions = toWordSet(
 function callPassThrough({ args, invoke }: FunctionCall, goFunction: GoFunction): GoValue {
   const acceptedArgs = args.map((argument, index) => {
     const parameterType = goFunction.parameters[index] ?? goFunction.restParameterType ?? 'any'
-    return parameterType === 'any' ? argument : unwrapMarkedValue(argument)
+    return parameterType === 'any' ? argument : removeWrapper(argument)
   })
   return invoke(acceptedArgs)
 }
@@ -105,7 +105,7 @@ const layoutFunctions = toWordSet('indent nindent replace trim trimAll trimPrefi
 
 /** Removes the wrapper of each argument before the call. The markers inside texts, lists and maps stay. */
 function callWithoutWrappers({ args, invoke }: FunctionCall): GoValue {
-  return invoke(args.map(unwrapMarkedValue))
+  return invoke(args.map(removeWrapper))
 }
 
 /**
@@ -118,7 +118,10 @@ function callNestedTemplate(call: FunctionCall): GoValue {
   const isSingleLine = !output.trim().includes('\n')
   if (isSingleLine) {
     const outputMarker = findMarkerInText(output)
-    return new MarkedValue(stripMarkers(output), outputMarker === noMarker ? argumentMarker : outputMarker)
+    return new MarkedValue(
+      removeMarkerCharacters(output),
+      outputMarker === noMarker ? argumentMarker : outputMarker,
+    )
   }
   // The template of `tpl` comes from the values, so its literal lines have no markers yet.
   if (call.name === 'tpl' && argumentMarker !== noMarker) return markUnmarkedLines(output, argumentMarker)
@@ -215,7 +218,7 @@ export class TracingEvaluator extends Evaluator {
   private callFromYaml(call: FunctionCall): GoValue {
     const [text] = call.args
     if (!isMarkedText(text)) return callAndMarkResult(call)
-    return this.valueFactory.parseMarkedYaml(text) ?? call.invoke([stripMarkers(text)])
+    return this.valueFactory.parseMarkedYaml(text) ?? call.invoke([removeMarkerCharacters(text)])
   }
 
   /**

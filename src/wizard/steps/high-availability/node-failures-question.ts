@@ -54,7 +54,7 @@ export const nodeFailuresQuestion: Question = {
     const isNoneWithSqlite = answer === 'none' && readStoreId(state.view.effectiveValues) === 'sqlite'
     return isNoneWithSqlite ? noneWithSqliteAnswer : answer
   },
-  isAnswerOutdated: isFailureToleranceMissed,
+  areAnswerSettingsEdited: isFailureToleranceMissed,
   applyAnswer: ({ config, view }, answer, environment) => {
     const currentStore = deriveTopology(view.effectiveValues, config.chart).declaredStore
     const configWithStore = changeAnswer(

@@ -13,14 +13,14 @@ import {
 } from '../../actions/wander.fixture.ts'
 import { podComponentPaths } from '../../form/pod-components.ts'
 import { getDottedValue } from '../../form/conditions.ts'
-import { buildExactLensEdits } from '../../form/field-value.ts'
+import { buildLensEditsOnOverrides } from '../../form/field-value.ts'
 import type { FieldEntry, QuestionEntry } from '../../form/step.ts'
 import { summariseConfig } from '../../summary/summarise.ts'
 import { nodesRow } from './which-nodes.ts'
 
 function enter(config: Config, title: string, text: string): Config {
   const entry = nodesRow.followUpEntries?.find((field) => field.title === title) as FieldEntry
-  return acted(config, { type: 'field', edits: (input) => buildExactLensEdits(entry, input, text) })
+  return acted(config, { type: 'field', edits: (input) => buildLensEditsOnOverrides(entry, input, text) })
 }
 
 /** A setting of the pods of the control plane, etcd, the backup job and CoreDNS. */

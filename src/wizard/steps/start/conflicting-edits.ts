@@ -27,7 +27,7 @@ import { buildAccessMethodEdits } from '../access/access-question.ts'
  * Switches to the backing store of the new values. Also turns off the config's access method, such as an
  * Ingress, if the new values expose the API server in another way.
  */
-export function adoptStoreAndAccess(config: Config, newValues: JsonObject): Config {
+export function adoptStoreAndApiExposure(config: Config, newValues: JsonObject): Config {
   // The settings of the new store depend on facts such as the platform and the storage class.
   const clusterFacts = buildStartingPointInput(config)
   const overrides = withBackingStore(config.overrides, readStoreId(newValues), clusterFacts)
@@ -59,7 +59,7 @@ function conflictsWithNewValues(path: Path, newValues: JsonObject): boolean {
  * the value that the current preset has generated.
  */
 export function revertConflictingEdits(config: Config, newValues: JsonObject): Config {
-  const preparedConfig = adoptStoreAndAccess(config, newValues)
+  const preparedConfig = adoptStoreAndApiExposure(config, newValues)
   const presetValues = getPresetBaseline(preparedConfig)
   const changesBackToPreset = diffValues(preparedConfig.overrides, presetValues)
   const edits = changesBackToPreset

@@ -6,7 +6,7 @@ import {
   type Config,
 } from '../../../core/index.ts'
 import { readStoreId } from '../backing-store/stores.ts'
-import { allPresets, availablePresetOptions } from './presets.ts'
+import { allPresets, allPresetOptions } from './presets.ts'
 import {
   type StartingPointSelection,
   generateStartingPointValues,
@@ -56,7 +56,7 @@ function parseSelection(recordedIds: readonly string[]): StartingPointSelection 
   const [firstId] = recordedIds
   return {
     presetId: allPresets.find(({ id }) => id === firstId)?.id ?? null,
-    presetOptions: availablePresetOptions.map(({ id }) => id).filter((id) => recordedIds.includes(id)),
+    presetOptions: allPresetOptions.map(({ id }) => id).filter((id) => recordedIds.includes(id)),
   }
 }
 
@@ -87,7 +87,7 @@ export function findNearestPreset(config: Config, startingPoints = allPresets): 
   const selectionsWithoutOptions = startingPoints.map(({ id }) => ({ presetId: id, presetOptions: [] }))
   let bestSelection = pickNearestSelection(config, selectionsWithoutOptions)
   // Add each option that brings the selection closer.
-  for (const option of availablePresetOptions) {
+  for (const option of allPresetOptions) {
     const selectionWithOption = {
       ...bestSelection,
       presetOptions: [...bestSelection.presetOptions, option.id],

@@ -19,7 +19,7 @@ import { loadChartOfMinor } from '../../../core/chart/load-version.ts'
 import { dropOutdatedHeadingName } from '../../../core/exchange/values-file/file-heading.ts'
 import { unwrapComments } from '../../../core/text/values/wrap-comment.ts'
 import { redactText } from '../../../core/cluster/secrets/redact.ts'
-import { allPresets, availablePresetOptions, type Preset, mainPresets, hostlessPresets } from './presets.ts'
+import { allPresets, allPresetOptions, type Preset, mainPresets, hostlessPresets } from './presets.ts'
 import { generateStartingPointFile } from './write.ts'
 import { presetLayers } from './preset-layers.ts'
 import { endsOf, sampleOf } from '../../../testing/test-depth.setup.ts'
@@ -41,8 +41,8 @@ const everyPlatform: readonly (Platform | null)[] = [
   'other',
 ]
 /** Every combination of preset options. */
-const optionCombinations = Array.from({ length: 2 ** availablePresetOptions.length }, (_, bits) =>
-  availablePresetOptions.filter((_box, index) => (bits >> index) & 1).map(({ id }) => id),
+const optionCombinations = Array.from({ length: 2 ** allPresetOptions.length }, (_, bits) =>
+  allPresetOptions.filter((_box, index) => (bits >> index) & 1).map(({ id }) => id),
 )
 
 /** A host cluster with all facts that rules need. */
@@ -74,7 +74,7 @@ function misread({ text, values }: Written): boolean {
 }
 
 test.each(cases)('$id needs the resources on its card with $chart', ({ point, chart }) => {
-  const all = availablePresetOptions.map(({ id }) => id)
+  const all = allPresetOptions.map(({ id }) => id)
   const written = start(point, chart, all, 'eks')
   const { manifests, effectiveValues, helmRejections } = written.view
   const { storage, requiredNodeCount } = computeFootprint(manifests, effectiveValues)
@@ -102,7 +102,7 @@ const combinations = allPresets.flatMap((point) =>
     const isCommon = mainPresets.includes(point) && age === 0
     return (age === 0 ? everyPlatform : [null, 'openshift' as const]).map((platform) => {
       const sets =
-        isCommon && platform === 'eks' ? optionCombinations : [[], availablePresetOptions.map(({ id }) => id)]
+        isCommon && platform === 'eks' ? optionCombinations : [[], allPresetOptions.map(({ id }) => id)]
       return { id: point.id, point, chart, platform, sets }
     })
   }),
@@ -166,7 +166,7 @@ test.each(allPresets)('$id has its name at the top, and each comment directly ab
     const { text, view } = start(
       point,
       chartMinorsNewestFirst[0] ?? '',
-      availablePresetOptions.map(({ id }) => id),
+      allPresetOptions.map(({ id }) => id),
       platform,
     )
     const [first = '', ...lines] = text.split('\n')

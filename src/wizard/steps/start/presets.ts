@@ -165,7 +165,7 @@ export const allPresets: readonly Preset[] = [...mainPresets, ...specialPresets,
 export type PresetOptionId = 'offline' | 'rootless' | 'untrusted'
 
 /** Additional requirements that the user can choose for any preset. */
-export const availablePresetOptions: readonly TitledItem<PresetOptionId>[] = [
+export const allPresetOptions: readonly TitledItem<PresetOptionId>[] = [
   { id: 'offline', title: 'No internet access' },
   { id: 'rootless', title: 'Non-root pods only' },
   { id: 'untrusted', title: 'Harden shared nodes' },

@@ -12,7 +12,7 @@ import {
 import { acted } from '../../actions/wander.fixture.ts'
 import { applyPatchAndAdapt } from './adapt-to-cluster.ts'
 import { patchAndRegeneratePreset } from './regenerate-preset.ts'
-import { allPresets, availablePresetOptions } from './presets.ts'
+import { allPresets, allPresetOptions } from './presets.ts'
 import { withDetectedPreset } from './detect-preset.ts'
 import { withPreset, withPresetOption } from './switch-preset.ts'
 
@@ -158,7 +158,7 @@ test('the starting point of a link is recognised', () => {
   for (const { id, deploymentMode } of allPresets)
     for (const some of deploymentMode
       ? [[]]
-      : [[], ['offline'], availablePresetOptions.map((option) => option.id)]) {
+      : [[], ['offline'], allPresetOptions.map((option) => option.id)]) {
       const sent = some.reduce(
         (config, option) => withOption(config, option),
         onPlatform(onPreset(defaultConfig, id), 'aks'),

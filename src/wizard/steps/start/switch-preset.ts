@@ -9,9 +9,9 @@ import {
 } from '../../../core/index.ts'
 import { isListSharedWithSetUps, mergeValuesThreeWay } from '../../set-ups/merge.ts'
 import { readStoreId } from '../backing-store/stores.ts'
-import { availablePresetOptions } from './presets.ts'
+import { allPresetOptions } from './presets.ts'
 import {
-  adoptStoreAndAccess,
+  adoptStoreAndApiExposure,
   extractCompatibleUserValues,
   revertConflictingEdits,
 } from './conflicting-edits.ts'
@@ -90,7 +90,7 @@ export function replaceUntouchedDefaultPreset(config: Config, presetId: string):
 
   const newSelection = { presetId, presetOptions: start.presetOptions }
   const presetValues = generateStartingPointValues(newSelection, config)
-  const preparedConfig = adoptStoreAndAccess(config, presetValues)
+  const preparedConfig = adoptStoreAndApiExposure(config, presetValues)
   return patchAndRegeneratePreset(preparedConfig, emptyPatch, newSelection)
 }
 
@@ -125,7 +125,7 @@ export function withTeamValues(
 /** Selects or clears an option of the preset. A selected option wins over the user's settings. */
 export function withPresetOption(config: Config, optionId: string, isSelected: boolean): Config {
   const { presetId, presetOptions: oldOptionIds } = config.start
-  const newOptionIds = availablePresetOptions
+  const newOptionIds = allPresetOptions
     .map(({ id }) => id)
     .filter((id) => (id === optionId ? isSelected : oldOptionIds.includes(id)))
   const regeneratedConfig = patchAndRegeneratePreset(config, emptyPatch, {

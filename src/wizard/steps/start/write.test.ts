@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { findSettingComments, defaultConfig } from '../../../core/index.ts'
-import { allPresets, availablePresetOptions } from './presets.ts'
+import { allPresets, allPresetOptions } from './presets.ts'
 import { withDetectedPreset } from './detect-preset.ts'
 import { generateStartingPointFile } from './write.ts'
 
 test.each(allPresets)('the comments of $id fit the editor', ({ id: presetId }) => {
   const { text } = generateStartingPointFile(
-    { presetId, presetOptions: availablePresetOptions.map(({ id }) => id) },
+    { presetId, presetOptions: allPresetOptions.map(({ id }) => id) },
     defaultConfig,
   )
   // A key cannot be wrapped.

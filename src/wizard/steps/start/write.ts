@@ -23,7 +23,7 @@ import { readDistroId } from '../../form/conditions.ts'
 import { withDnsDisruptionBudget } from '../high-availability/budgets.ts'
 import { openshiftLayer, presetOptionLayers } from './option-layers.ts'
 import { type PresetValuesLayer, embeddedEtcdComments, type PresetInput } from './preset-values.ts'
-import { allPresets, hostlessPresets, type PresetId, availablePresetOptions } from './presets.ts'
+import { allPresets, hostlessPresets, type PresetId, allPresetOptions } from './presets.ts'
 import { presetLayers } from './preset-layers.ts'
 import { withBackingStore } from '../backing-store/with-store.ts'
 
@@ -181,9 +181,9 @@ function findPresetLayer({ presetId }: StartingPointSelection): PresetValuesLaye
 function listSelectedOptions({
   presetId,
   presetOptions: selectedOptionIds,
-}: StartingPointSelection): typeof availablePresetOptions {
+}: StartingPointSelection): typeof allPresetOptions {
   const isHostless = hostlessPresets.some(({ id }) => id === presetId)
-  return isHostless ? [] : availablePresetOptions.filter(({ id }) => selectedOptionIds.includes(id))
+  return isHostless ? [] : allPresetOptions.filter(({ id }) => selectedOptionIds.includes(id))
 }
 
 /**

@@ -93,7 +93,7 @@ function findProxyOfDestination(
   destination: Destination,
   variables: readonly EnvVariable[],
 ): EnvVariable | undefined {
-  const variableName = destination.proxyVariable
+  const variableName = destination.proxyVariableName
   const doesClientIgnoreProxies = variableName === null
   return doesClientIgnoreProxies ? undefined : findProxyVariable(variables, variableName)
 }

@@ -1,7 +1,7 @@
 import { isObject, type JsonObject } from '../../../text/json.ts'
 import { chooseRelease } from '../choose-release.ts'
 import { findReleaseInExcerpt } from '../excerpt.ts'
-import { findReleasesInDocument } from '../generic-release.ts'
+import { findReleasesOfUnknownTools } from '../generic-release.ts'
 import type { ParsedDocument } from '../read-documents.ts'
 import { readPastedScriptOrGuide } from '../script.ts'
 import { hasMostlyKnownKeys } from '../values-format.ts'
@@ -54,7 +54,7 @@ function readInlineFiles(text: string, input: ReaderInput): InlineFileResults {
   // This puts the files into one text, separated by `---`. It does not parse them, so they need not be YAML.
   const joinedFiles = joinInlineFilesAsYaml(text)
   if (joinedFiles === null) return {}
-  const result = input.importEmbeddedFiles(joinedFiles)
+  const result = input.importInlineFiles(joinedFiles)
   // An inline values file does not count, because it belongs to the command that reads it.
   if (result.ok && result.kind === 'values') return {}
   if (result.ok && result.kind === 'command') return { inlineCommandResult: result }
@@ -94,7 +94,7 @@ function searchDocument(
 ): readonly ReaderResult[] {
   // First, we look for any map that names the chart, such as `{ chart: loft/vcluster, values: … }`. Such a
   // map can only refer to objects in the same file.
-  const mapResults = findReleasesInDocument(document, objectsInFile)
+  const mapResults = findReleasesOfUnknownTools(document, objectsInFile)
   if (mapResults.some(hasValuesOrMessage)) return mapResults
 
   // That search has found at most the name of the chart. The document may be an excerpt of a known object,

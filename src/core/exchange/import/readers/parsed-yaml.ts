@@ -30,7 +30,7 @@ export interface ParsedYaml {
    * The selected release. It is null if the text has no release, and a failure if none of its releases can be
    * selected.
    */
-  readonly selectedRelease: FoundRelease | ImportFailure | null
+  readonly releaseSelection: FoundRelease | ImportFailure | null
   /** The selected release if it comes from plain values; otherwise null. */
   readonly selectedPlainValuesRelease: FoundRelease | null
 }
@@ -79,7 +79,7 @@ export function parseYamlReleases(
     ...contents,
     releasesInObjects,
     canBeValuesFile,
-    selectedRelease,
+    releaseSelection: selectedRelease,
     selectedPlainValuesRelease: arePlainValuesSelected ? plainValuesRelease : null,
   }
 }

@@ -27,7 +27,7 @@ export interface ReaderInput {
   readonly getDocuments: () => readonly SourceDocument[]
   readonly getParsedYaml: () => ParsedYaml
   /** Runs the readers on files that are embedded in the text, which the caller has joined into one text. */
-  readonly importEmbeddedFiles: (joinedFiles: string) => ReaderResult
+  readonly importInlineFiles: (joinedFiles: string) => ReaderResult
 }
 
 /**

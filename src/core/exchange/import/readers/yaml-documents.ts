@@ -55,7 +55,7 @@ function findNonMapDocumentFailure({ text, getParsedYaml }: ReaderInput): Import
  * comes from a Kubernetes object.
  */
 export const readKubernetesObjectRelease: ImportReader = (input) => {
-  const selection = input.getParsedYaml().selectedRelease
+  const selection = input.getParsedYaml().releaseSelection
   // The text has no release at all.
   if (!selection) return null
   if (selection.ok) return addReportOnOtherDocuments(selection, [selection.document], input)

@@ -51,7 +51,7 @@ export const argoOperations: InstallerOperations = {
     buildTurnOffStep: buildPauseForPlanStep,
     buildTurnOnStep: buildUndoPauseInGitStep,
     buildVerifyOffStep: buildArgoPauseCheckStep,
-    turningOffPausesInstaller: true,
+    isAutomaticSync: true,
   },
   apply: buildApplySteps,
   prune: buildArgoPruneSteps,

@@ -10,7 +10,7 @@ import { addGitignoreToSecretsFolder } from '../shared/private-files.ts'
 import { buildFleetMemberValues, splitFleetValues } from './split.ts'
 import type { FleetInput, FleetOutput, FleetSupport } from './writer.ts'
 
-export { madeUpRelease, insertMadeUpName } from './split.ts'
+export { madeUpRelease, replacePlaceholderWithMadeUpName } from './split.ts'
 export { buildFleetInstallSteps } from './steps.ts'
 export type { FleetOutput } from './writer.ts'
 

@@ -89,7 +89,7 @@ function pickSettings(values: JsonObject, wantedGroup: 'with-name' | 'without-na
 }
 
 /** Replaces the `each-vcluster` that the user has typed with the made-up name. */
-export const insertMadeUpName = (values: JsonObject): JsonObject =>
+export const replacePlaceholderWithMadeUpName = (values: JsonObject): JsonObject =>
   mapStrings(values, (text) => replaceName(text, namePlaceholder, madeUpRelease.name)) as JsonObject
 
 /** Replaces the made-up name in all keys and strings with a real name. */
@@ -98,11 +98,11 @@ const replaceMadeUpNameInValues = (values: Json, name: string): JsonObject =>
 
 /** Returns all values of one virtual cluster: the shared settings together with those that have its name. */
 export const buildFleetMemberValues = (formValues: JsonObject, name: string): JsonObject =>
-  replaceMadeUpNameInValues(removeNameFromSelectors(insertMadeUpName(formValues)), name)
+  replaceMadeUpNameInValues(removeNameFromSelectors(replacePlaceholderWithMadeUpName(formValues)), name)
 
 /** Splits the values that the form generates for `madeUpRelease`. */
 export function splitFleetValues(formValues: JsonObject): SharedAndPerClusterValues {
-  const values = removeNameFromSelectors(insertMadeUpName(formValues)) as JsonObject
+  const values = removeNameFromSelectors(replacePlaceholderWithMadeUpName(formValues)) as JsonObject
   const nameDependentValues = pickSettings(values, 'with-name')
   return {
     sharedValues: pickSettings(values, 'without-name'),

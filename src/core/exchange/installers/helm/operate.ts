@@ -19,7 +19,7 @@ export const helmOperations: InstallerOperations = {
   ...createValuesFileOperations(buildHelmUpgradeCommand),
   allowsHelmCommands: true,
   // Returns the operations that replace these in cases 2 and 3, and undefined in case 1.
-  findIndirectInstallOperations(installer) {
+  findVariantOperations(installer) {
     const isRenderedByKustomize = installer.isRendered
     if (isRenderedByKustomize) return kustomizeOperations
     const isWrapperChart = installer.wrapper !== undefined

@@ -69,7 +69,7 @@ interface AutomaticRollbackOrSync {
    */
   readonly buildVerifyOffStep?: (installer: InstallerDetails) => InstallerStep
   /** True if the setting is an automatic sync, as in Argo CD. Unset if it is an automatic rollback. */
-  readonly turningOffPausesInstaller?: true
+  readonly isAutomaticSync?: true
 }
 
 /** Says where the user keeps the values of a release. At most one of these fields is true or set. */
@@ -97,7 +97,7 @@ export interface InstallerOperations extends PlaceOfValues {
    * - vCluster is a dependency of the user's own chart. `installer.wrapper` is then set.
    * - Kustomize renders the chart. `installer.isRendered` is then set.
    */
-  readonly findIndirectInstallOperations?: (
+  readonly findVariantOperations?: (
     installer: Pick<InstallerDetails, 'wrapper' | 'isRendered'>,
   ) => InstallerOperations | undefined
   /** Users run Helm's own commands on the release, such as `helm rollback`. */
