@@ -602,10 +602,11 @@ const importersOf = (target: string): readonly string[] =>
   files.filter((file) => graph.get(file)?.some((item) => item.file === target && !item.typeOnly)).toSorted()
 
 test('the page changes its config only by dispatching actions', () => {
-  const [dispatch, store, writer] = ['dispatch', 'store', 'wizard-state'].map(
+  const [configChange, dispatch, store, writer] = ['config-change', 'dispatch', 'store', 'wizard-state'].map(
     (name) => `app/base/state/${name}.ts`,
   )
-  expect(importersOf(writer ?? '')).toEqual([dispatch, store])
+  expect(importersOf(writer ?? '')).toEqual([configChange, dispatch, store])
+  expect(importersOf(configChange ?? '')).toEqual([dispatch])
   expect(texts.get(store ?? '')).not.toMatch(/\bshow[A-Z]|setState|export .*wizardStore/)
   expect(importersOf('wizard/actions/perform.ts').filter((file) => file.startsWith('app/'))).toEqual([
     dispatch,

@@ -130,7 +130,7 @@ const waitingMessagePattern =
 
 /** Lists the command templates for the message in one line of the pasted text, the most specific first. */
 export function listTemplatesForMessage(lineIndex: number, parsedOutput: ParsedOutput): readonly string[] {
-  // `faultCandidateLines` has an entry for each pasted line. The entry is empty if the line cannot report a
+  // `messageLines` has an entry for each pasted line. The entry is empty if the line cannot report a
   // fault.
   const message = parsedOutput.messageLines[lineIndex] ?? ''
   const section = parsedOutput.findSection(lineIndex)

@@ -1,7 +1,7 @@
 import type { ParsedOutput } from './evidence/evidence.ts'
 
 // Tells whether a pasted text is a person's own words, such as a question, or the output of a program. Only
-// the `faultCandidateLines` are examined. They leave out lines that cannot report a fault, such as a spec.
+// the `messageLines` are examined. They leave out lines that cannot report a fault, such as a spec.
 
 /** Matches a line that starts with a letter, and has no characters of code, tables or JSON. */
 const sentencePattern = /^["'(]?\p{L}[^=|{}<>\t"]*$/u

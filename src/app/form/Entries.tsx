@@ -22,7 +22,7 @@ interface EntriesProps {
 export function Entries({ entries, note = null }: EntriesProps): React.JSX.Element {
   const shownIndexes = useDeepEqualSelector((state) => listShownEntryIndexes({ entries }, state))
   // Some fields are shown only while they have a value, but must not vanish while the user empties them.
-  // `rowAnchor` is the element ID of the row that had the focus last.
+  // `anchor` is the element ID of the row that had the focus last.
   const entryKeptVisible = useLastFocusedField(({ anchor }) =>
     entries.find((entry) => 'isHiddenUnlessSet' in entry && getEntryElementId(entry) === anchor),
   )

@@ -76,7 +76,7 @@ interface LayoutProps {
 }
 
 export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
-  // `cell` is null if the field has a row to itself.
+  // The cell is null if the field has a row to itself.
   const { tableCell: cell } = use(FieldLayoutContext)
   const findings = useFieldFindings(field.anchors)
   const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(field.path, catalog.minor)?.tier)

@@ -26,7 +26,7 @@ import { buildDiagnosisInput } from './diagnosis-input.ts'
 
 // The Troubleshoot page that asks for the output of one more command, because the cause is not known yet. The
 // user gets here in one of three ways:
-// - The pasted text has a known error message (`recognisedMessage`), but does not show its cause.
+// - The pasted text has a known error message (`knownMessage`), but does not show its cause.
 // - The pasted text has no known error message (`inconclusiveResult`).
 // - The user has chosen a symptom from a list. Both of these results are then null.
 //

@@ -20,7 +20,7 @@ import {
 // cluster.
 
 /** One changed setting of one virtual cluster. */
-export interface ClusterChange {
+export interface ChangeInCluster {
   readonly cluster: TracedClusterWithFiles
   readonly change: PathChange
   /** Tells which virtual clusters read a place, and which of them are intended to get the change. */
@@ -34,7 +34,7 @@ interface SafePlacesResult {
   readonly hasUnsafePlace: boolean
 }
 
-export function findSafePlaces(clusterChange: ClusterChange): SafePlacesResult {
+export function findSafePlaces(clusterChange: ChangeInCluster): SafePlacesResult {
   const candidatePlaces = listCandidatePlaces(clusterChange)
   const safePlaces = keepSafePlaces(candidatePlaces, clusterChange)
   return {
@@ -47,7 +47,7 @@ export function findSafePlaces(clusterChange: ClusterChange): SafePlacesResult {
  * Lists the places from which a setting would reach vCluster. For a secret, it lists only the places in the
  * secrets folder, if there are any. That folder is kept out of Git.
  */
-function listCandidatePlaces({ cluster, change: { path, after } }: ClusterChange): readonly ValuesPlace[] {
+function listCandidatePlaces({ cluster, change: { path, after } }: ChangeInCluster): readonly ValuesPlace[] {
   // If vCluster is a dependency of a wrapper chart, it gets only `global` and the values below its own key.
   const isGlobalSetting = path[0] === 'global'
   const places = listWritablePlaces(cluster).filter(
@@ -70,7 +70,7 @@ function listCandidatePlaces({ cluster, change: { path, after } }: ClusterChange
  */
 function keepSafePlaces(
   places: readonly ValuesPlace[],
-  { change, sharing }: ClusterChange,
+  { change, sharing }: ChangeInCluster,
 ): readonly ValuesPlace[] {
   const doAllPlacesHaveSideEffects = places.every(
     (place) => sharing.predictEditEffect(place, change).sideEffect !== 'none',
@@ -89,7 +89,7 @@ function isInGit({ file }: ValuesPlace): boolean {
 /** Sorts places as the owner of the files would choose among them, the best first. */
 function rankPlaces(
   places: readonly ValuesPlace[],
-  { cluster, change, sharing }: ClusterChange,
+  { cluster, change, sharing }: ChangeInCluster,
 ): readonly ValuesPlace[] {
   const valuesFiles = listValuesFiles(cluster)
   const countIntendedClusters = (place: ValuesPlace): number =>

@@ -126,8 +126,8 @@ function switchToNewAnswer(change: AnswerChange): Config {
 
 /**
  * Adds values from other saved answers to an answer that is chosen for the first time. For example, the user
- * chooses "Ingress" and enters an address, then chooses "Internal only", and then "Gateway". "Gateway"
- * inherits the address, because a direct switch from "Ingress" would have kept it.
+ * chooses "Ingress" and enters an address, then chooses "Internal only", and finally "Gateway". "Gateway"
+ * inherits the address, because a direct switch between the first and the last answer would have kept it.
  */
 function inheritSavedValues(writtenConfig: Config, change: AnswerChange): Config {
   const answersToInheritFrom = change.savedAnswers.filter(hasSavedValues).slice(0, maxSimulatedSavedAnswers)

@@ -1,7 +1,7 @@
 import { type Catalog, isChartPackageId, type LoadedChart, type Config } from '../../../core/index.ts'
 import type { ActionEnvironment } from '../../../wizard/actions/question-input.ts'
 import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
-import { getWizardState, renderConfigManifests } from './wizard-state.ts'
+import { getWizardState, renderConfigManifests } from './store.ts'
 
 // Provides the catalogs and manifests that the user's actions read. An action can need another chart than the
 // one that the page shows, for example to switch to another chart version.

@@ -20,6 +20,7 @@ import {
 export {
   getWizardState,
   getLoadedChart,
+  renderConfigManifests,
   buildPageEnvironment,
   setTeam,
   loadRulesAndTemplates,

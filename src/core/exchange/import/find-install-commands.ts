@@ -9,7 +9,7 @@ import { expandShellVariables, type ShellVariableLookup } from './shell-words.ts
 // Finds the commands that install vCluster in the text of a script or guide.
 
 /** A script or a guide. */
-export interface Script {
+export interface SearchedScript {
   readonly text: string
   /** Whether the text is YAML, such as a workflow. */
   readonly isYaml: boolean
@@ -34,7 +34,7 @@ interface CommandSearchResult {
  * Finds the install commands. If a guide has no command on a line of its own, finds the commands between
  * backticks in its sentences.
  */
-export function findInstallCommands(script: Script): CommandSearchResult {
+export function findInstallCommands(script: SearchedScript): CommandSearchResult {
   const { text, isYaml, inlineFiles, getLineVariables } = script
   const cliVersion = findDownloadedCliVersion(script)
 
@@ -56,7 +56,7 @@ const versionTagPattern = /^v\d/
 /**
  * Returns the version of the vcluster CLI that a script downloads, or null if there is none or more than one.
  */
-function findDownloadedCliVersion({ text, getLineVariables }: Script): string | null {
+function findDownloadedCliVersion({ text, getLineVariables }: SearchedScript): string | null {
   const tags = new Set<string>()
   for (const [lineIndex, line] of text.split('\n').entries()) {
     const writtenTag = cliDownloadPattern.exec(line)?.groups?.['tag']
@@ -71,7 +71,7 @@ function findDownloadedCliVersion({ text, getLineVariables }: Script): string | 
  */
 function pickInstallCommands(
   shellCommands: readonly ShellCommand[],
-  { inlineFiles }: Script,
+  { inlineFiles }: SearchedScript,
   cliVersion: string | null,
 ): readonly FoundCommand[] {
   const printedLineIndexes = collectLineIndexes(inlineFiles.filter((inlineFile) => inlineFile.isOnlyPrinted))
@@ -96,7 +96,7 @@ function collectLineIndexes(inlineFiles: readonly FileWrite[]): ReadonlySet<numb
 }
 
 /** Finds the install commands in sentences such as "Then run `helm install …`". */
-function findCommandsInBackticks(script: Script, cliVersion: string | null): readonly FoundCommand[] {
+function findCommandsInBackticks(script: SearchedScript, cliVersion: string | null): readonly FoundCommand[] {
   // The extracted code keeps its line numbers.
   const code = extractInlineCode(script.text)
   const shellCommands = findShellCommands(code, script.getLineVariables, { isHashAlwaysComment: true })

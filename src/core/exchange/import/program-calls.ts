@@ -86,7 +86,7 @@ export function* findProgramMentions(text: string): Generator<ProgramMention> {
 }
 
 /** A place where the text runs a program. */
-export interface ProgramCall {
+export interface CallInScript {
   readonly programName: string
   readonly lineIndex: number
   readonly argumentsOffset: number
@@ -104,7 +104,7 @@ export const maxPrefixLength = 300
 export function parseProgramCall(
   { text, lineStarts, hasShellConditions }: ShellText,
   { programName, startOffset, argumentsOffset, hasClosingQuote }: ProgramMention,
-): ProgramCall | null {
+): CallInScript | null {
   const lineIndex = findLineIndex(lineStarts, startOffset)
   const lineStart = lineStarts[lineIndex] ?? 0
   if (startOffset - lineStart > maxPrefixLength) return null

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { findFileEdits } from './command-files.ts'
 import { type FoundCommand, type CommandRelease, buildCommandRelease } from './command-release.ts'
-import { findInstallCommands, type Script } from './find-install-commands.ts'
+import { findInstallCommands, type SearchedScript } from './find-install-commands.ts'
 import { createImportFailure, type ImportFailure } from './result.ts'
 import type { ValuesFormat } from './values-format.ts'
 import { createVariableLookupByLine } from './variables.ts'
@@ -85,7 +85,7 @@ export function evaluateInstallCommands(
 
   // 2. Find the commands. If a guide shows values, the search prefers the commands that take a values file.
   const showsValues = filesByFormat.current.length > 0
-  const script: Script = { text, isYaml, getLineVariables, inlineFiles, showsValues }
+  const script: SearchedScript = { text, isYaml, getLineVariables, inlineFiles, showsValues }
   const { commands: allCommands, areCommandsOnlyQuoted } = findInstallCommands(script)
   const commands = dropRedundantPreviews(allCommands)
   if (commands.length > maxCommands) {
@@ -121,7 +121,7 @@ function dropRedundantPreviews(commands: readonly FoundCommand[]): readonly Foun
  */
 function buildInstallations(
   commands: readonly FoundCommand[],
-  script: Script,
+  script: SearchedScript,
   valuesBlocks: readonly FileWrite[],
 ): Pick<EvaluatedScript, 'ok' | 'installations'> | ImportFailure {
   if (commands.length === 0) return { ok: true, installations: [] }

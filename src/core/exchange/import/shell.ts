@@ -4,7 +4,7 @@ import {
   findProgramMentions,
   maxPrefixLength,
   parseProgramCall,
-  type ProgramCall,
+  type CallInScript,
   type ShellText,
 } from './program-calls.ts'
 import { findPrintedSource, resolveInputSource } from './shell-input.ts'
@@ -70,7 +70,7 @@ export function findShellCommands(
 }
 
 /** Reads the arguments of a call. The result's `end` is an offset in `text`. */
-function readArguments(text: string, { argumentsOffset, prefix }: ProgramCall): RawWords {
+function readArguments(text: string, { argumentsOffset, prefix }: CallInScript): RawWords {
   if (prefix.enclosingQuote === null) return readShellWords(text, argumentsOffset)
 
   // The command is within a string, as in `sh 'helm list'`, so it ends with that string.
@@ -97,7 +97,7 @@ function readRestOfString(text: string, offset: number, quote: string): string {
 
 function buildCommand(
   shellText: ShellText,
-  call: ProgramCall,
+  call: CallInScript,
   rawArguments: RawWords,
   findVariable: ShellVariableLookup,
 ): ShellCommand {
@@ -133,7 +133,7 @@ function expandArgument(word: string, findVariable: ShellVariableLookup): readon
  */
 function findPipedSource(
   shellText: ShellText,
-  { prefix, lineIndex }: ProgramCall,
+  { prefix, lineIndex }: CallInScript,
   findVariable: ShellVariableLookup,
 ): string | null {
   const pipedInCommand = prefix.pipedInCommand ?? findPipeInPreviousLine(shellText, lineIndex)

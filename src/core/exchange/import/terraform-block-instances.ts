@@ -7,7 +7,7 @@ import { stringifyValue } from './set-options.ts'
 import { expandBlockInstances } from './terraform-each.ts'
 import { createTerraformScope } from './terraform-scope.ts'
 import type { ReleaseBlock } from './terraform-release.ts'
-import type { TerraformFile } from './terraform-values.ts'
+import type { ParsedTerraformFile } from './terraform-values.ts'
 import { mapHclAttributes } from './hcl-positions.ts'
 
 // One Terraform block can install several releases: it may have a loop (`for_each` or `count`), or it may be
@@ -27,7 +27,7 @@ export interface InstanceOptions extends Pick<ImportOptions, 'path'> {
 /** Returns the instances of a block. The body of each instance looks like that of a `helm_release`. */
 export function listBlockInstances(
   block: ReleaseBlock,
-  file: TerraformFile,
+  file: ParsedTerraformFile,
   options: InstanceOptions,
 ): readonly ReleaseBlock[] {
   const copies = options.expandsLoops ? copyForEachLoopItem(block, file, options) : [copyWithoutLoop(block)]
@@ -40,7 +40,7 @@ export function listBlockInstances(
  */
 function copyForEachLoopItem(
   block: ReleaseBlock,
-  file: TerraformFile,
+  file: ParsedTerraformFile,
   { path = '', objectsFromOtherFiles = [] }: InstanceOptions,
 ): readonly ReleaseBlock[] {
   // The scope looks up the variables and locals that the loop uses.

@@ -24,7 +24,11 @@ import {
   listSetExpressionNotes,
   setArgumentNames,
 } from './terraform-set.ts'
-import { readTerraformValuesList, type TerraformFile, type TerraformValuesList } from './terraform-values.ts'
+import {
+  readTerraformValuesList,
+  type ParsedTerraformFile,
+  type TerraformValuesList,
+} from './terraform-values.ts'
 import type { Heredoc } from './hcl-scanner.ts'
 
 // Builds a release from the arguments of one `helm_release` in Terraform: its values, chart and names. Our
@@ -69,7 +73,7 @@ interface ReleaseValues {
 /** Builds the release that a block installs. Fails if `values` has invalid YAML. */
 export function buildTerraformRelease(
   block: ReleaseBlock,
-  file: TerraformFile,
+  file: ParsedTerraformFile,
 ): FoundRelease | ImportFailure {
   const { type, label, body, span, iteration } = block
   const releaseValues = readReleaseValues(block, file)
@@ -123,7 +127,7 @@ export function buildTerraformRelease(
 
 function readReleaseValues(
   { body, heredocs }: ReleaseBlock,
-  file: TerraformFile,
+  file: ParsedTerraformFile,
 ): ReleaseValues | ImportFailure {
   // The next call looks up the variables only if it meets a reference, and adds the names to `usedVariables`.
   const usedVariables = new Set<string>()
@@ -160,7 +164,7 @@ function readReleaseValues(
  * Reads the chart and the names of the release, with the known variables filled in. Also lists those
  * variables.
  */
-function readTextArguments(body: HclBody, file: TerraformFile) {
+function readTextArguments(body: HclBody, file: ParsedTerraformFile) {
   const usedVariables: string[] = []
   const readArgument = (argumentName: string): string | null => {
     const writtenText = readNonEmptyText(body.attributes, [argumentName])
@@ -212,7 +216,7 @@ function readInstallerSettings({ attributes, blocks }: HclBody): InstalledBy {
 }
 
 /** Returns where a heredoc is in the file. `valuesPath` is empty, because the whole heredoc is the values. */
-function locateHeredoc(heredoc: Heredoc, file: TerraformFile): TextOrigin {
+function locateHeredoc(heredoc: Heredoc, file: ParsedTerraformFile): TextOrigin {
   const linesBeforeHeredoc = file.getLineNumber(heredoc.start) - 1
   return { text: heredoc.text, valuesPath: [], lineOffset: linesBeforeHeredoc, columnOffset: heredoc.indent }
 }

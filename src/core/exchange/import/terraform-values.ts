@@ -15,7 +15,7 @@ import type { Heredoc } from './hcl-scanner.ts'
 // Reads the list `values` of a `helm_release` in Terraform. Our HCL parser has already turned `yamlencode(…)`
 // into a map, and every expression that it cannot evaluate into a string, such as `${file("a.yaml")}`.
 
-export interface TerraformFile {
+export interface ParsedTerraformFile {
   readonly text: string
   readonly lineCount: number
   /** Returns the line, from 1, of an offset in the text. */
@@ -46,7 +46,7 @@ const maxShownExpressionLength = 100
 export function readTerraformValuesList(
   items: readonly Json[],
   heredocs: readonly Heredoc[],
-  file: TerraformFile,
+  file: ParsedTerraformFile,
 ): TerraformValuesList | ImportFailure {
   const layers: ValuesOrFile[] = []
   const notes: ImportNote[] = []
@@ -80,7 +80,7 @@ export function readTerraformValuesList(
 function parseYamlItem(
   yamlText: string,
   heredoc: Heredoc | null,
-  file: TerraformFile,
+  file: ParsedTerraformFile,
 ): { readonly ok: true; readonly values: JsonObject } | ImportFailure {
   const parsed = readTemplatedValues(yamlText)
   if (parsed.ok) return parsed
@@ -96,7 +96,7 @@ function parseYamlItem(
  * Returns the path in a call of `file` or `templatefile`, with known variables filled in. Returns null for
  * other expressions.
  */
-function findFileCallPath(expression: string, file: TerraformFile): string | null {
+function findFileCallPath(expression: string, file: ParsedTerraformFile): string | null {
   const call = fileCallPattern.exec(expression)
   if (!call) return null
   const { path: quotedPath, variable: variableName = '' } = call.groups ?? {}

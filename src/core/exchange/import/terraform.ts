@@ -9,7 +9,7 @@ import { type InstanceOptions, listBlockInstances } from './terraform-block-inst
 import { type TerraformValuesByName, collectVariablesAndLocals } from './terraform-defaults.ts'
 import { findReleasesInTerraformManifests } from './terraform-objects.ts'
 import { buildTerraformRelease, type ReleaseBlock } from './terraform-release.ts'
-import type { TerraformFile } from './terraform-values.ts'
+import type { ParsedTerraformFile } from './terraform-values.ts'
 
 // Finds the Helm releases in a Terraform file, without running Terraform. What Terraform calls the arguments
 // of a block, such as `chart = "vcluster"`, is called `attributes` in the parsed block.
@@ -61,7 +61,7 @@ export function readTerraform(text: string, options: TerraformOptions = {}): Ter
 function createTerraformFile(
   text: string,
   { path, objectsFromOtherFiles = [], inputs = {} }: TerraformOptions,
-): TerraformFile {
+): ParsedTerraformFile {
   const { lineStarts } = indexTextPositions(text)
   let cachedVariables: TerraformValuesByName | null = null
   return {
@@ -78,7 +78,10 @@ function createTerraformFile(
  * release cannot be read. Such a block is skipped if it plainly installs another chart than vCluster.
  * Otherwise it ends the reading with a failure.
  */
-function readReleaseBlocks(file: TerraformFile, options: TerraformOptions): BlockResults | ImportFailure {
+function readReleaseBlocks(
+  file: ParsedTerraformFile,
+  options: TerraformOptions,
+): BlockResults | ImportFailure {
   const releases: FoundRelease[] = []
   const skippedFailures: ImportFailure[] = []
   for (const header of findBlockHeaders(file.text)) {
@@ -135,7 +138,7 @@ function findBlockHeaders(text: string): readonly BlockHeader[] {
 }
 
 /** Returns null if the body of the block is not valid HCL. */
-function parseReleaseBlock(header: BlockHeader, file: TerraformFile): ReleaseBlock | null {
+function parseReleaseBlock(header: BlockHeader, file: ParsedTerraformFile): ReleaseBlock | null {
   const parsedBody = parseHclBody(file.text, header.bodyOffset)
   if (!parsedBody) return null
   return {
@@ -151,7 +154,7 @@ function parseReleaseBlock(header: BlockHeader, file: TerraformFile): ReleaseBlo
   }
 }
 
-function createInvalidHclFailure(header: BlockHeader, file: TerraformFile): ImportFailure {
+function createInvalidHclFailure(header: BlockHeader, file: ParsedTerraformFile): ImportFailure {
   const message = t`This helm_release cannot be read. Provide the YAML text under "values", or the output of "helm get values RELEASE".`
   return createImportFailure('unreadable', message, file.getLineNumber(header.startOffset))
 }
@@ -174,7 +177,7 @@ function isReleaseOfOtherChart({ type, startOffset }: BlockHeader, text: string)
 }
 
 /** Reads a text that has only the arguments of a `helm_release`, copied without the block around them. */
-function readArgumentsWithoutBlock(file: TerraformFile): TerraformResult {
+function readArgumentsWithoutBlock(file: ParsedTerraformFile): TerraformResult {
   // The parser expects the closing brace of the block.
   const parsedBody = chartArgumentPattern.test(file.text) ? parseHclBody(`${file.text}\n}`, 0) : null
   if (parsedBody?.body.attributes['chart'] === undefined) return { ok: true, releases: [] }

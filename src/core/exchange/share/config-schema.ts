@@ -6,7 +6,7 @@ import { installerIds } from '../../tool-names.ts'
 import { platformSchema, readStoredHost } from './host-schema.ts'
 import { completeNotSecretMarks } from '../../cluster/secrets/stored-marks.ts'
 import { fromStoredConfig } from './stored-keys.ts'
-import { draftLimits, draftValuesSchema, linkLimits, linkValuesSchema } from './values-schema.ts'
+import { draftValuesLimits, draftValuesSchema, linkValuesLimits, linkValuesSchema } from './values-schema.ts'
 
 // Validates configurations that come from outside the program: shared links, and drafts in the browser's
 // storage. All sizes are limited, because a link may come from a stranger. The keys are stored, so they
@@ -43,12 +43,12 @@ const wizardIdPattern = /^[a-z][a-z0-9-]{0,63}$/
 const chartSchema = z.string().check(z.regex(chartPattern))
 const nullableCountSchema = z.nullable(z.int().check(z.minimum(0), z.maximum(100_000)))
 const nameSchema = z.string().check(z.maxLength(253))
-const draftTextSchema = z.string().check(z.maxLength(draftLimits.maxTextLength))
+const draftTextSchema = z.string().check(z.maxLength(draftValuesLimits.maxTextLength))
 const wizardIdSchema = z.string().check(z.regex(wizardIdPattern))
 const installerIdSchema = z.enum(installerIds)
 const pathSchema = z
-  .array(z.string().check(z.maxLength(linkLimits.maxKeyLength)))
-  .check(z.maxLength(linkLimits.maxDepth))
+  .array(z.string().check(z.maxLength(linkValuesLimits.maxKeyLength)))
+  .check(z.maxLength(linkValuesLimits.maxDepth))
 
 const releaseSchema = z.strictObject({ name: nameSchema, namespace: nameSchema, isUpgrade: z.boolean() })
 

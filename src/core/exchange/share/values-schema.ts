@@ -11,7 +11,7 @@ interface TreeLimits {
   readonly maxTextLength: number
 }
 
-export const linkLimits: TreeLimits = {
+export const linkValuesLimits: TreeLimits = {
   maxDepth: 40,
   maxNodes: 20_000,
   maxKeyLength: 1000,
@@ -19,15 +19,15 @@ export const linkLimits: TreeLimits = {
 }
 
 /** A draft may be as large as any file that the page can open. */
-export const draftLimits: TreeLimits = {
+export const draftValuesLimits: TreeLimits = {
   maxDepth: 100,
   maxNodes: 200_000,
   maxKeyLength: 1_048_576,
   maxTextLength: 1_048_576,
 }
 
-export const linkValuesSchema = createValuesSchema(linkLimits)
-export const draftValuesSchema = createValuesSchema(draftLimits)
+export const linkValuesSchema = createValuesSchema(linkValuesLimits)
+export const draftValuesSchema = createValuesSchema(draftValuesLimits)
 
 function createValuesSchema(limits: TreeLimits) {
   return z.custom<JsonObject>(

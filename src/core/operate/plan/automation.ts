@@ -20,7 +20,7 @@ import { type PlanInput, type PlannedUpgrade, type PlanStep, getInstallerForComm
 
 /**
  * How to control the automation of one installer:
- * - `isArgoCdSync` is true for the syncs of Argo CD, and missing for automatic rollbacks.
+ * - `isAutomaticSync` is true for the syncs of Argo CD, and missing for automatic rollbacks.
  * - `setting` is the setting in the installer file, such as `atomic = true`.
  * - `buildTurnOffStep`, `buildTurnOnStep` and `buildVerifyOffStep` return instructions for the user. Only
  *   some installers have the last two.

@@ -1,4 +1,3 @@
-import { parseDuration } from '../../../formats/duration.ts'
 import { defineGoFunction, type GoFunctionTable } from '../function.ts'
 import {
   toInt64,
@@ -91,12 +90,21 @@ function toDate(value: GoValue, { nowMs }: TemplateEngineServices): Date {
   return new Date(value instanceof GoInt ? Number(toInt64(value)) * 1000 : nowMs)
 }
 
-const millisecondsPerUnit: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }
+const millisecondsPerUnit: Readonly<Record<string, number>> = {
+  ns: 1e-6,
+  us: 1e-3,
+  µs: 1e-3,
+  μs: 1e-3,
+  ms: 1,
+  s: 1000,
+  m: 60_000,
+  h: 3_600_000,
+}
 
 /** Matches `-1h30m` and `1.5s`. */
-const durationPattern = /^[-+]?(\d+(\.\d+)?(ms|s|m|h))+$/
+const durationPattern = /^[-+]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$/
 /** Matches one part of a duration, such as the `30m` of `1h30m`. */
-const durationPartPattern = /(?<count>\d+(?:\.\d+)?)(?<unit>ms|s|m|h)/g
+const durationPartPattern = /(?<count>[\d.]+)(?<unit>[^\d.]+)/g
 
 function addDuration(duration: string, value: GoValue, engine: TemplateEngineServices): GoObject {
   const startMs = toDate(value, engine).getTime()
@@ -121,7 +129,7 @@ const dateModify = defineGoFunction(['string', 'any'], ([duration, value], engin
   addDuration(duration, value, engine),
 )
 const mustDateModify = defineGoFunction(['string', 'any'], ([duration, value], engine) => {
-  if (!parseDuration(duration).ok) throw createGoError(`time: invalid duration "${duration}"`)
+  if (!durationPattern.test(duration)) throw createGoError(`time: invalid duration "${duration}"`)
   return addDuration(duration, value, engine)
 })
 
