@@ -19,7 +19,8 @@ export const stepRules = `distro/kubernetes-version distro/kubernetes-tag backin
   high-availability/budget-values scheduling/antiaffinity scheduling/affinity
   scheduling/affinity-shape scheduling/spread scheduling/spread-shape scheduling/spread-volumes
   scheduling/affinity-selector scheduling/pod-management scheduling/priority-classes scheduling/tolerations
-  scheduling/labels-and-env scheduling/keep-apart scheduling/worst-placement persistence/persistence
+  scheduling/labels-and-env scheduling/keep-apart scheduling/node-shortage-fixes
+  scheduling/worst-placement persistence/persistence
   persistence/claims persistence/data-volume persistence/retention persistence/storage-class`
 
 export const areas: Readonly<Record<string, Area>> = {
@@ -38,13 +39,19 @@ export const areas: Readonly<Record<string, Area>> = {
     ],
   },
   restores: {
-    sources: modules('core/operate/runbook/stores', 'etcd etcd-members database snapshots volumes'),
+    sources: modules(
+      'core/operate/runbook/stores',
+      'etcd etcd-members database snapshots volumes snapshot-cli',
+    ),
     tests: within('core/operate/runbook/stores', 'snapshots etcd volumes *.contract backup-job'),
   },
   plans: {
     sources: modules(
       'core/operate/plan',
-      'plan preparations backups automation upgrades upgrade-steps effect-steps recovery-steps without-host',
+      `plan preparations backups automation upgrades upgrade-steps effect-steps recovery-steps without-host
+      automatic-corrections upgrade-sequence change-steps cli-version licence-and-warning-steps main-step
+      step-ids synced-copies previous-release restore-step kubernetes-after-chart step-preparations
+      reapply-commands second-installation`,
     ),
     tests: within(
       'core/operate/plan',
@@ -68,7 +75,10 @@ export const areas: Readonly<Record<string, Area>> = {
   redaction: {
     sources: modules(
       'core/cluster/secrets',
-      'redact possible-secrets in-text in-comments in-diffs read-structure walk names plain-text addresses data-sources logins parameters arguments quoted spans',
+      `redact possible-secrets in-text in-comments in-diffs read-structure walk names plain-text addresses
+      data-sources logins parameters arguments quoted spans search-values filter-values safe-values
+      marked-scalars scalar-styles outermost-braces outline-structure text-node unusual-logins within-word
+      judge-parameter safe-value-patterns outline-scalar`,
     ),
     tests: [
       ...within('core/cluster/secrets', 'names parts in-text *'),
@@ -81,14 +91,17 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   form: {
     sources: [
-      ...modules('wizard/actions', 'perform change-answer rebase update-set-ups'),
+      ...modules(
+        'wizard/actions',
+        'perform change-answer rebase update-set-ups saved-answers saved-values restore-conflicts',
+      ),
       ...modules(
         'wizard/steps',
-        `start/purpose distro/distribution distro/version
-        backing-store/choice backing-store/with-store backing-store/prepare-fix
-        high-availability/node-failures-question high-availability/scale-replicas
-        high-availability/budgets high-availability/zones
-        scheduling/anti-affinity scheduling/which-nodes scheduling/node-pool scheduling/spot-nodes`,
+        `start/purpose distro/distribution distro/version backing-store/choice backing-store/with-store
+      backing-store/prepare-fix high-availability/node-failures-question high-availability/scale-replicas
+      high-availability/budgets high-availability/zones scheduling/anti-affinity scheduling/which-nodes
+      scheduling/node-pool scheduling/spot-nodes high-availability/component-preset
+      scheduling/spread-answers scheduling/nodes-answer`,
       ),
     ],
     tests: [
@@ -103,9 +116,9 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   downloads: {
     sources: [
-      ...modules('wizard/delivery', 'deliver file-notes guides secret-references secrets'),
+      ...modules('wizard/delivery', 'deliver file-notes guides secret-references secrets secret-decision'),
       ...modules('core/exchange/installers', 'argo-cd/files flux/files terraform/files'),
-      'core/text/values/file-header.ts',
+      ...modules('core/text/values', 'file-header legacy-file-header'),
     ],
     tests: [
       'core/text/values/file-header',
@@ -119,9 +132,10 @@ export const areas: Readonly<Record<string, Area>> = {
     sources: [
       ...modules(
         'wizard/summary',
-        'differences installation-rows keep-secrets markdown replay settings summarise',
+        `differences installation-rows keep-secrets markdown replay settings summarise replay-lens-fields
+      answer-rows step-rows`,
       ),
-      ...modules('wizard/steps', 'summaries summarised-settings'),
+      ...modules('wizard/steps', 'summaries summarised-settings placement-summary'),
     ],
     tests: [
       ...within('wizard/summary', 'settings differences installation-rows markdown keep-secrets'),
@@ -130,14 +144,19 @@ export const areas: Readonly<Record<string, Area>> = {
     ],
   },
   links: {
-    sources: modules('core/exchange/share', 'index address bytes contents passages stored-keys'),
+    sources: modules(
+      'core/exchange/share',
+      'index address bytes contents passages stored-keys redact-for-link omission-comments',
+    ),
     tests: ['core/exchange/share/*'],
   },
   templates: {
     sources: modules(
       'core/chart/render',
       `context v0.20 v0.24 v0.30 v0.36 templates/statefulset templates/container templates/volumes
-      templates/etcd templates/services templates/network-policies templates/rbac`,
+      templates/etcd templates/services templates/network-policies templates/rbac templates/helm-idioms
+      templates/plugins templates/value-validators templates/metadata templates/monitoring
+      templates/conditions`,
     ),
     tests: [
       'core/chart/render/templates/*',
@@ -147,14 +166,15 @@ export const areas: Readonly<Record<string, Area>> = {
   'write-back': {
     sources: modules(
       'repositories/edit',
-      'write-back apply-edits choose-edits find-source line-edits values-places relatives',
+      'write-back apply-edits choose-edits find-source line-edits values-places relatives safe-places',
     ),
     tests: ['repositories/edit/*', 'wizard/delivery/second-change.contract'],
   },
   origins: {
     sources: modules(
       'core/chart/origins',
-      'origins trace joint-causes compare pair-items trial-values scalar-marks origin-comments yaml-line-paths',
+      `origins trace joint-causes compare pair-items trial-values scalar-marks origin-comments
+      yaml-line-paths reset-trials`,
     ),
     tests: ['core/chart/origins/*'],
   },
