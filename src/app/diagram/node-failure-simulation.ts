@@ -35,19 +35,11 @@ export function useNodeFailureSimulation(installation: InstallationModel | null)
   const changeFailedNodes = (newFailure: Failure | null): void => {
     // The simulation starts with its first failed node, and ends when its last node is restored.
     const startsOrEndsSimulation = nodeFailure === null || newFailure === null
-    if (startsOrEndsSimulation) {
-      selectFailure(newFailure)
-      setHasZoneFailed(false)
-      return
-    }
-    const isNodeRestored = listFailedNodes(newFailure).length < listFailedNodes(nodeFailure).length
+    const isNodeRestored =
+      !startsOrEndsSimulation && listFailedNodes(newFailure).length < listFailedNodes(nodeFailure).length
     const shouldRestoreAllNodes = hasZoneFailed && isNodeRestored
-    if (shouldRestoreAllNodes) {
-      selectFailure(null)
-      setHasZoneFailed(false)
-      return
-    }
-    selectFailure(newFailure)
+    selectFailure(shouldRestoreAllNodes ? null : newFailure)
+    if (startsOrEndsSimulation || shouldRestoreAllNodes) setHasZoneFailed(false)
   }
 
   return { failure: nodeFailure, changeFailedNodes, failZone, clearFailure: () => selectFailure(null) }

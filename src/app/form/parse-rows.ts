@@ -40,11 +40,15 @@ export function parseRows(
   const splitRows = enteredRows.map((row) => splitCellsAtSeparators(shape, row))
   const rows = splitRows.filter((row) => !isRowLeftBlank(row))
 
-  const isMap = shape.type === 'object'
+  const isMap = isMapShape(shape)
   const value = isMap ? convertRowsToMap(shape, rows, asMap(chartDefault)) : convertRowsToList(shape, rows)
   // Helm merges a map with its default, whereas a list replaces its default.
   const valueWithoutEffect = isMap ? {} : asList(chartDefault)
   return { ok: true, value: isSameJson(value, valueWithoutEffect) ? undefined : value }
+}
+
+export function isMapShape(shape: RowShape): boolean {
+  return shape.type === 'object'
 }
 
 const mapValueColumnIndex = 1

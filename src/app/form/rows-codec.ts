@@ -3,7 +3,7 @@ import { type Json, type JsonObject, asList, asMap } from '../../core/index.ts'
 import type { RowShape } from '../../wizard/form/row-shape.ts'
 import { createParserSchema } from '../base/form/field.ts'
 import { type ControlCodec, formatInputText } from './codecs.ts'
-import { parseRows } from './parse-rows.ts'
+import { isMapShape, parseRows } from './parse-rows.ts'
 import type { EditableRow } from './row-cells.ts'
 
 // The form edits a map or list as rows of text cells. These rows are the "content" of the form control. This
@@ -49,8 +49,7 @@ function createSectionCodec(
  * replaces its default.
  */
 function convertValueToRows(shape: RowShape, value: Json | undefined, chartDefault: Json | undefined): Rows {
-  const isMap = shape.type === 'object'
-  if (isMap) return convertMapToRows(asMap(value), asMap(chartDefault))
+  if (isMapShape(shape)) return convertMapToRows(asMap(value), asMap(chartDefault))
   return asList(value ?? chartDefault).map((item) => convertItemToRow(shape, item))
 }
 

@@ -183,10 +183,8 @@ function useIsFormHidden({
   readonly isOutputViewSelected: boolean
   readonly isOutputMaximised: boolean
 }): boolean {
-  const isFormVisibleAtAnyWidth = !isOutputViewSelected && !isOutputMaximised
   // Watching the width costs phones a second render, so the width is watched only if it matters.
-  const isNarrowScreen = useIsNarrowScreen({ isEnabled: !isFormVisibleAtAnyWidth })
-  if (isFormVisibleAtAnyWidth) return false
+  const isNarrowScreen = useIsNarrowScreen({ isEnabled: isOutputViewSelected || isOutputMaximised })
   return isNarrowScreen ? isOutputViewSelected : isOutputMaximised
 }
 

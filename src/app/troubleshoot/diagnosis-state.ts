@@ -18,7 +18,7 @@ import { buildDiagnosisInput, type EnteredNames } from './diagnosis-input.ts'
 // Some messages only follow from another fault, as a crash loop does. For such a message, the page shows no
 // causes. It asks at once for an output that reveals the other fault.
 
-/** A known error message in the text, with its possible causes. */
+/** A known error message in the text, with its possible causes. A diagnosis calls the causes `answers`. */
 export interface MessageWithCauses extends DiagnosedMessage {
   /** Further symptoms in the same text. */
   readonly also: readonly SeenSymptom[]
@@ -28,11 +28,6 @@ export interface MessageWithCauses extends DiagnosedMessage {
    * If the message only follows from another fault, this command reveals that fault. Otherwise it is null.
    */
   readonly next: string | null
-}
-
-/** Returns the possible causes, which the published format of a diagnosis calls `answers`. */
-function getCauses(message: MessageWithCauses): MessageWithCauses['answers'] {
-  return message.answers
 }
 
 function followsFromOtherFault(message: MessageWithCauses): boolean {
@@ -231,7 +226,7 @@ export const showCause = (causeIndex: number): void => setState(buildCauseUpdate
  */
 function buildCauseUpdate(causeIndex: number): StateUpdate {
   const { knownMessage, resultCount } = getState()
-  const causes = knownMessage ? getCauses(knownMessage) : []
+  const causes = knownMessage?.answers ?? []
   const canShowCauses = knownMessage !== null && !followsFromOtherFault(knownMessage)
   return {
     stage: canShowCauses && causes[causeIndex] !== undefined ? 'answer' : 'more',
@@ -248,14 +243,14 @@ function findSameCauseIndex(
   oldMessage: MessageWithCauses,
   oldCauseIndex: number,
 ): number {
-  const causeId = getCauses(oldMessage)[oldCauseIndex]?.id
-  const newCauseIndex = getCauses(newMessage).findIndex(({ id }) => id === causeId)
+  const causeId = oldMessage.answers[oldCauseIndex]?.id
+  const newCauseIndex = newMessage.answers.findIndex(({ id }) => id === causeId)
   return Math.max(newCauseIndex, 0)
 }
 
 /** Two messages count as the same if they have the same first cause. */
 function isSameMessage(newMessage: MessageWithCauses, oldMessage: MessageWithCauses): boolean {
-  return getCauses(newMessage)[0].id === getCauses(oldMessage)[0].id
+  return newMessage.answers[0].id === oldMessage.answers[0].id
 }
 
 // Adding an output
@@ -369,7 +364,7 @@ async function refreshMessage(
   if (!result) return null
   if (result.kind !== 'message') return noChange
   const { causeIndex } = getState()
-  const hasPassedLastCause = causeIndex >= getCauses(oldMessage).length
+  const hasPassedLastCause = causeIndex >= oldMessage.answers.length
   return {
     knownMessage: result.message,
     causeIndex: hasPassedLastCause ? causeIndex : findSameCauseIndex(result.message, oldMessage, causeIndex),

@@ -77,7 +77,8 @@ export function defineQuestion(options: DefineQuestionOptions): CompleteQuestion
   }
 }
 
-function isMet(condition: ConfigCondition | undefined, { config, view }: ConfigWithView): boolean {
+/** Checks whether a condition holds. A missing condition always holds. */
+export function isMet(condition: ConfigCondition | undefined, { config, view }: ConfigWithView): boolean {
   return condition === undefined || condition(config, view)
 }
 

@@ -1,6 +1,6 @@
 import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch'
 import { legacyKeyRenames } from '../../core/exchange/import/index.ts'
-import type { Catalog, JsonObject } from '../../core/index.ts'
+import { type Catalog, type JsonObject, memoizePerObject } from '../../core/index.ts'
 import { computeSearchEntryWeight } from './entry-weight.ts'
 import { splitCamelCaseWords, toSingular } from './query.ts'
 import {
@@ -62,7 +62,11 @@ for (const { from: formerPath, to: path } of legacyKeyRenames) {
 const listNoGuides: GuideLister = () => []
 
 /** Caches one index for each pair of a function that lists guides, and a catalog. */
-const indexCache = new WeakMap<GuideLister, WeakMap<Catalog, SearchIndex>>()
+const getCachedIndexBuilder = memoizePerObject((listGuides: GuideLister) =>
+  memoizePerObject((catalog: Catalog, settingLifetimes: LoadedLifetimes) =>
+    indexEntries(buildCatalogSearchEntries(catalog, settingLifetimes, listGuides())),
+  ),
+)
 
 /**
  * Indexes the guides, and the settings of all chart versions as seen from the catalog's version. The result
@@ -73,13 +77,8 @@ export function buildSearchIndex(
   settingLifetimes: LoadedLifetimes,
   listGuides = listNoGuides,
 ): SearchIndex {
-  const indexesByCatalog = indexCache.get(listGuides) ?? new WeakMap<Catalog, SearchIndex>()
-  const cachedIndex = indexesByCatalog.get(catalog)
-  if (cachedIndex) return cachedIndex
-  const index = indexEntries(buildCatalogSearchEntries(catalog, settingLifetimes, listGuides()))
-  indexesByCatalog.set(catalog, index)
-  indexCache.set(listGuides, indexesByCatalog)
-  return index
+  const buildIndex = getCachedIndexBuilder(listGuides)
+  return buildIndex(catalog, settingLifetimes)
 }
 
 /** Indexes paths that only the user's values have. */

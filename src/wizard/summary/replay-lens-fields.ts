@@ -5,6 +5,7 @@ import { getDottedValue } from '../form/conditions.ts'
 import { buildLensEditsOnOverrides } from '../form/field-value.ts'
 import type { FormState } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
+import { isMet } from '../questions/question.ts'
 import { allFieldSets, getEntryElementId } from '../steps/field-index.ts'
 import type { SummaryRow } from './row.ts'
 import { formatSettingValue, withComponentPrefix } from './settings.ts'
@@ -61,7 +62,7 @@ function readLensField(
   if (!lens) return null
   const userValue = lens.read(getDottedValue(userState.config.overrides, path))
   if (userValue === undefined) return null
-  const isVisible = conditions.every((condition) => condition?.(userState.config, userState.view) ?? true)
+  const isVisible = conditions.every((condition) => isMet(condition, userState))
   if (!isVisible) return null
 
   const repeatValue = (replayState: FormState): Config => {

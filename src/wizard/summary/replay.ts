@@ -5,6 +5,7 @@ import { writeAnswer } from '../actions/change-answer.ts'
 import { updateSetUps } from '../actions/update-set-ups.ts'
 import type { FormState } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
+import { isMet } from '../questions/question.ts'
 import { generateStartingPointFile } from '../steps/start/write.ts'
 import { listFilledLensFields } from './replay-lens-fields.ts'
 import type { SummaryRow } from './row.ts'
@@ -126,7 +127,7 @@ function buildAnswerRow(question: AskedQuestion, userState: FormState): SummaryR
 
 /** Lists the changes that repeat the texts typed beside a question, such as the address for "Ingress". */
 function listTextChanges({ textInputs = [] }: AskedQuestion, userState: FormState): readonly ReplayChange[] {
-  const visibleTextInputs = textInputs.filter(({ when }) => when?.(userState.config, userState.view) ?? true)
+  const visibleTextInputs = textInputs.filter(({ when }) => isMet(when, userState))
   return visibleTextInputs.map((textInput): ReplayChange => (replayState) => {
     const text = textInput.read(userState)
     if (text === null || textInput.read(replayState) === text) return replayState.config

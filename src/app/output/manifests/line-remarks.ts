@@ -46,8 +46,9 @@ export function describeChartLine(line: ExplainedLine): string {
   if (line.path.at(-1) === 'vClusterConfigHash') {
     return t`A checksum of the configuration, so that the pods restart when a value changes.`
   }
-  if (isWholeObject(line.path) || isKindLine(line)) return describeObjectPurpose(line.object)
   // The config Secret contains all settings, so "We found no setting" would be wrong there.
-  if (line.object.isConfigSecret) return describeObjectPurpose(line.object)
+  if (line.object.isConfigSecret || isWholeObject(line.path) || isKindLine(line)) {
+    return describeObjectPurpose(line.object)
+  }
   return t`We found no setting that changes this line.`
 }

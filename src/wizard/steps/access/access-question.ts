@@ -83,8 +83,7 @@ function listDetailPaths(method: AccessMethod): readonly string[] {
 /** Returns the edits that remove all settings of the methods. */
 function buildDisableEdits(methods: readonly AccessMethod[], values: JsonObject): Edit[] {
   const paths = methods.flatMap((method) => [method.enabledBy.path, ...listDetailPaths(method)])
-  const unset = undefined
-  const edits = paths.map((path) => buildSetOrUnsetEdit(path, unset))
+  const edits = paths.map((path) => buildSetOrUnsetEdit(path, undefined))
   const hasLoadBalancer = methods.some(({ id }) => id === 'load-balancer')
   if (hasLoadBalancer) edits.push(...listLoadBalancerSchemeRemovals(values))
   return edits

@@ -45,6 +45,5 @@ export const rateLimitsSection: FormRow = {
 function formatLimit(flagLens: Lens, values: JsonObject): string {
   const args = getDottedValue(values, extraArgsPath)
   const limit = flagLens.read(args) ?? flagLens.defaultValue
-  const textIfNoLimit = ''
-  return toNonEmptyTextOr(limit, textIfNoLimit)
+  return toNonEmptyTextOr(limit, '')
 }

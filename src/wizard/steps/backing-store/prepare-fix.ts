@@ -8,6 +8,7 @@ import {
 } from '../../../core/index.ts'
 import { type ActionEnvironment, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/change-answer.ts'
+import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
 import { getReplicasPath } from '../../form/pod-components.ts'
 import { nodeFailuresQuestion } from '../high-availability/node-failures-question.ts'
 import { backingStoreQuestion } from './choice.ts'
@@ -92,7 +93,7 @@ function scalesUpControlPlaneAndEtcd(before: Topology, after: Topology): boolean
 function answerBothQuestions(config: Config, newStore: Store, environment: ActionEnvironment): Config {
   // SQLite with several replicas matches no answer about node failures. So the replicas are first reset to
   // the default of 1.
-  const unsetReplicas = { op: 'unset', path: getReplicasPath('controlPlane').split('.') } as const
+  const unsetReplicas = buildSetOrUnsetEdit(getReplicasPath('controlPlane'), undefined)
   let newConfig = applyEditsToConfig(buildFormState(config, environment), [unsetReplicas])
   // The answer "One node may fail" replaces SQLite with deployed etcd by itself. We leave that switch to this
   // answer, because taking the answer back then restores SQLite too.

@@ -78,7 +78,7 @@ export const nodeFailuresQuestion: Question = {
  */
 function chooseStore(currentStore: string, answer: string): string {
   if (answer === noneWithSqliteAnswer) return 'sqlite'
-  const rulesOutSqlite = answer === 'none' || answer === 'one' || answer === 'two'
+  const rulesOutSqlite = toleratedFailuresAnswers.some((candidate) => candidate === answer)
   return rulesOutSqlite && currentStore === 'sqlite' ? 'deployed-etcd' : currentStore
 }
 

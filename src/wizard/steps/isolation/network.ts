@@ -122,8 +122,7 @@ export function listRequiredNetworkLists(
   ]
   // CoreDNS must also reach the servers of the user's own DNS zones, so one of the egress lists may get
   // another rule.
-  const completedLists = withDnsServerEgressRule(paths, values, lists)
-  return completedLists
+  return withDnsServerEgressRule(paths, values, lists)
 }
 
 /**
