@@ -165,20 +165,15 @@ function formatWarnings(cause: CauseAnswer): string {
 type RepairStep = CauseAnswer['steps'][number]
 
 function formatRepairSteps(steps: readonly RepairStep[]): string {
-  const title = steps.some(changesCluster) ? 'Steps, only if that confirms the cause:' : 'Steps:'
+  const title = steps.some((step) => step.changes) ? 'Steps, only if that confirms the cause:' : 'Steps:'
   return formatParagraph(title, steps.map(formatStep).join(''))
-}
-
-/** Checks whether a step changes something in the cluster, instead of only reading from it. */
-function changesCluster(step: RepairStep): boolean {
-  return Boolean(step.changes)
 }
 
 /** Aligns a command with the text of its numbered step. */
 const stepCommandIndent = 5
 
 function formatStep(step: RepairStep, index: number): string {
-  const marker = changesCluster(step) ? '[changes the cluster] ' : ''
+  const marker = step.changes ? '[changes the cluster] ' : ''
   const commandLines = step.commands.map((command) => indentLines(command, stepCommandIndent)).join('')
   return `  ${index + 1}. ${marker}${toPrintableLine(step.text)}${formatRunbookHint(step)}\n${commandLines}`
 }

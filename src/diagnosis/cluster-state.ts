@@ -1,3 +1,4 @@
+import { groupItems } from '../core/text/values/group-by.ts'
 import { t } from '../i18n/index.ts'
 import { vclusterConnectContextPattern } from './evidence/clusters.ts'
 import { type ObjectWithCluster, listObjectsWithClusters } from './evidence/object-membership.ts'
@@ -62,6 +63,7 @@ export function summariseClusterState(
 
 function groupObjects(objects: readonly ObjectWithCluster[]): readonly Group[] {
   const unreadyNodes = objects.filter(({ object }) => object.kind === 'node' && object.isReady === false)
+  const unreadyNodesByName = groupItems(unreadyNodes, ({ object }) => object.name)
   const groupsByKey = new Map<string, Group>()
   for (const objectWithCluster of objects) {
     const { object } = objectWithCluster
@@ -71,18 +73,19 @@ function groupObjects(objects: readonly ObjectWithCluster[]): readonly Group[] {
     const group = groupsByKey.get(key) ?? { ...identity, readyNames: new Set(), unreadyNames: new Set() }
     groupsByKey.set(key, group)
     // A pod on a node that is down may still look ready.
-    const isReady = object.isReady && !unreadyNodes.some((node) => isOnNode(objectWithCluster, node))
+    const sameNameNodes = object.node === undefined ? [] : (unreadyNodesByName.get(object.node) ?? [])
+    const isReady = object.isReady && !sameNameNodes.some((node) => mayShareHost(objectWithCluster, node))
     addToGroup(group, { name: object.name, isReady })
   }
   return [...groupsByKey.values()]
 }
 
 /**
- * Checks whether a pod runs on a node. Nodes in different kube contexts can have the same name. But an
- * unnamed context may be any other, and a virtual cluster shows the nodes of its host cluster.
+ * Checks whether a pod and a node may be in the same host cluster. Nodes in different kube contexts can have
+ * the same name. But an unnamed context may be any other, and a virtual cluster shows the nodes of its host
+ * cluster.
  */
-function isOnNode({ object: pod }: ObjectWithCluster, { object: node }: ObjectWithCluster): boolean {
-  if (pod.node !== node.name) return false
+function mayShareHost({ object: pod }: ObjectWithCluster, { object: node }: ObjectWithCluster): boolean {
   const hostContexts = [pod.kubeContext, node.kubeContext].filter(
     (context) => context !== undefined && !vclusterConnectContextPattern.test(context),
   )

@@ -145,8 +145,11 @@ function shouldOnlyCommit(repairContext: RepairContext): boolean {
  */
 function expandStep(step: RepairStep, repairContext: RepairContext): readonly Instruction[] {
   const stepText = fillNamePlaceholders(translate(step.text), repairContext.names)
-  const applyInstructions = isApplyStep(step) ? buildApplyInstructions(repairContext) : []
-  if (applyInstructions.length > 0) return introduceWithStepText(applyInstructions, stepText, repairContext)
+  const [firstInstruction, ...laterInstructions] = isApplyStep(step)
+    ? buildApplyInstructions(repairContext)
+    : []
+  if (firstInstruction)
+    return [introduceWithStepText(firstInstruction, stepText, repairContext), ...laterInstructions]
 
   // A procedure of the runbook may change the cluster, so it is printed only for a proven cause.
   const procedureBlocks = repairContext.isCauseProven ? buildProcedureOfStep(step, repairContext) : []
@@ -163,16 +166,14 @@ function expandStep(step: RepairStep, repairContext: RepairContext): readonly In
  * instruction, so that it stands right above the first command.
  */
 function introduceWithStepText(
-  applyInstructions: readonly Instruction[],
+  firstInstruction: Instruction,
   stepText: string,
   { installer }: CommandContext,
-): readonly Instruction[] {
-  const [firstInstruction, ...laterInstructions] = applyInstructions
-  if (!firstInstruction) return []
+): Instruction {
   // For Flux and Argo CD, the instruction's own text asks for manual work, such as "Commit the changed
   // values.", so that text is kept. For other installers, the command says enough.
   const text = isGitOps(installer) ? `${stepText} ${firstInstruction.text}` : stepText
-  return [{ text, commands: firstInstruction.commands }, ...laterInstructions]
+  return { text, commands: firstInstruction.commands }
 }
 
 /**

@@ -58,7 +58,8 @@ export function checkValues(
   options: CheckOptions = { files: [], team: null },
 ): LintVerdict {
   if (!importResult.ok) {
-    const fileFinding = buildImportFailureFinding(importResult)
+    // Not even our import can read the file.
+    const fileFinding = convertRemarkToFinding({ kind: 'unreadable', ...importResult })
     return {
       config: null,
       findings: applyTeamPolicyToFindings([fileFinding], options.team),
@@ -232,11 +233,6 @@ function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] 
     findings.push(remark.kind === 'unreadable' ? { ...finding, fix: resaveFix } : finding)
   }
   return findings
-}
-
-/** Returns the finding about a file that not even our import can read. */
-function buildImportFailureFinding(failure: Extract<ImportResult, { ok: false }>): Finding {
-  return convertRemarkToFinding({ kind: 'unreadable', ...failure })
 }
 
 /** Converts a remark of the kind `unreadable` or `ignored` to a finding. */

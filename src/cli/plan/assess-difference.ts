@@ -109,7 +109,8 @@ function assessAdditionOrRemoval(difference: ClusterDifference): AffectedCluster
 /** Without the chart, only the fields of the installer can be compared. */
 function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCluster {
   // The release effects are unknown, so they may be harmful.
-  const installerTitle = findInstallerTitle(difference, { mayReleaseBeHarmed: true })
+  const mayReleaseBeHarmed = true
+  const installerTitle = findInstallerHeadline(difference.installerReport, mayReleaseBeHarmed)
   return {
     ...createEmptyAssessment(difference),
     change: getUpdateKind(difference),
@@ -117,17 +118,6 @@ function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCl
     effects: listInstallerFieldEffects(difference.installerReport),
     title: installerTitle ?? 'Unknown: its chart version is not known here',
   }
-}
-
-/**
- * Returns a title for the worst change of the installer's fields, or null if there is no title for it. If the
- * release may be harmed, a harmless change gets no title, because that title would hide the harm.
- */
-function findInstallerTitle(
-  { installerReport }: ClusterDifference,
-  { mayReleaseBeHarmed }: { readonly mayReleaseBeHarmed: boolean },
-): string | null {
-  return findInstallerHeadline(installerReport, mayReleaseBeHarmed)
 }
 
 /** A changed field of the installer can uninstall the release, although its files are still there. */
@@ -172,9 +162,8 @@ function chooseTitleOfKnownEffects(
   releaseEffects: readonly ChangeEffect[],
   rows: readonly ChangedValueRow[],
 ): string {
-  const installerTitle = findInstallerTitle(difference, {
-    mayReleaseBeHarmed: hasHarmfulEffect(releaseEffects),
-  })
+  // If the release is harmed, a harmless change of the installer gets no title, which would hide the harm.
+  const installerTitle = findInstallerHeadline(difference.installerReport, hasHarmfulEffect(releaseEffects))
   return installerTitle ?? buildChangeHeadline(rows, releaseEffects).title
 }
 

@@ -123,8 +123,7 @@ export class KnownSecrets {
   redactText(text: string): string {
     if (text === '') return text
     this.includeFilesNamedInText(text)
-    this.#searchPendingInputs()
-    if (this.#allSecrets.size === 0) return text
+    if (this.hasNoSecrets()) return text
     const redactAmbiguousSecret = (word: string): string =>
       this.#ambiguousSecrets.has(word) ? secretPlaceholder : word
     return this.#redactor.redact(text).replaceAll(likelyValuePattern, redactAmbiguousSecret)

@@ -207,11 +207,7 @@ export function addRequestedCluster(
 
   // The output has a cluster with the requested name. Usually that is the requested cluster, and there is
   // nothing to add.
-  const areBothNamespacesKnown =
-    requestedCluster.namespace !== undefined && sameNameCluster.namespace !== undefined
-  const isDifferentCluster =
-    areBothNamespacesKnown && requestedCluster.namespace !== sameNameCluster.namespace
-  if (!isDifferentCluster) return clustersInOutput
+  if (mayBeInNamespace(sameNameCluster, requestedCluster.namespace)) return clustersInOutput
 
   // For example, the user asks about `dev` in `team-a`, but the output has `dev` in `team-b`. The map can
   // hold only one `dev`. The requested cluster replaces the other `dev` if the output also shows objects in

@@ -89,12 +89,12 @@ function readFirstText(occurrences: readonly InstallerField[]): string {
 
 /** Returns a verdict only if the version was removed. Other changes of the version are compared elsewhere. */
 function judgeVersionChange({ version, definition }: InstallerComparison['after']): Verdict | null {
-  const hasVersionField = listInstallerFields(definition).some(({ role }) => role === 'version')
-  if (hasVersionField) return null
-  // The version field is gone. Unless something else sets the version, we then have no version at all, or
-  // Flux's default, the range `*`.
+  // If the version field is gone and nothing else sets the version, we have no version at all, or Flux's
+  // default, the range `*`.
   const allowsAnyVersion = version === null || version === '*'
   if (!allowsAnyVersion) return null
+  const hasVersionField = listInstallerFields(definition).some(({ role }) => role === 'version')
+  if (hasVersionField) return null
   return createUnknownVerdict(t`Without a version, ${definition.tool} may install any later one.`)
 }
 

@@ -280,14 +280,7 @@ function decideVersion(
 function findMinorInFiles(importedRelease: ImportedRelease): string | null {
   // The files state a version whose chart is built into this program, such as `0.35.3` or `0.35.*`.
   if (importedRelease.declaredChart) return importedRelease.declaredChart.minor
-  return findMinorWithoutBuiltInChart(importedRelease)
-}
-
-/**
- * Returns `0.19` if the files state a range such as `0.19.*`, whose chart is not built into this program.
- * Otherwise returns null.
- */
-function findMinorWithoutBuiltInChart(importedRelease: ImportedRelease): string | null {
+  // The files may state a range such as `0.19.*`, whose chart is not built into this program.
   return importedRelease.unsupportedMinor ?? null
 }
 
@@ -313,7 +306,7 @@ async function assessUpgrade(
   options: AssessmentOptions,
   versionScript: NamedFile | undefined,
 ): Promise<UpgradeOutlook> {
-  const lacksBuiltInChart = findMinorWithoutBuiltInChart(importedRelease) !== null
+  const lacksBuiltInChart = importedRelease.unsupportedMinor !== undefined
   // Before 0.20, each Kubernetes distribution had its own chart. The import converts the values of such a
   // chart, and records the distribution.
   const hasValuesBefore020 = importedRelease.convertedFromDistro !== null

@@ -85,7 +85,8 @@ export async function importIfAboutVcluster(
     text,
     content,
     nameHint: getFileNameHint(isInChartToIgnore ? baseName : filePath),
-    hasTypicalSection: looksLikeValuesFile(file),
+    // The sections matter only if the import has failed, so other files are spared the search.
+    hasTypicalSection: !importResult.ok && looksLikeValuesFile(file),
     isNamedByUser,
   })
   return isAboutVcluster ? importResult : null

@@ -167,12 +167,14 @@ function importReleaseById(
   return importFileText(file.text, { release: releaseId, objectsFromOtherFiles, path: file.name })
 }
 
-function getFolderPath(file: NamedFile, repository: RepositoryWithFiles): string {
+function getNormalizedFolderPath(file: NamedFile, repository: RepositoryWithFiles): string {
   return toNormalizedPath(repository.getPath(file), '..')
 }
 
 function findNeighbouringChartYaml(file: NamedFile, repository: RepositoryWithFiles): NamedFile | null {
-  const chartYaml = repository.getFile(toNormalizedPath(getFolderPath(file, repository), 'Chart.yaml'))
+  const chartYaml = repository.getFile(
+    toNormalizedPath(getNormalizedFolderPath(file, repository), 'Chart.yaml'),
+  )
   // A file that is missing or unreadable is returned without an encoding.
   return chartYaml.encoding === null ? null : chartYaml
 }
@@ -180,16 +182,8 @@ function findNeighbouringChartYaml(file: NamedFile, repository: RepositoryWithFi
 /** Checks whether a file is at the top of any chart, or in a subfolder of a copy of the vCluster chart. */
 function belongsToChart(file: NamedFile, repository: RepositoryWithFiles): boolean {
   if (findNeighbouringChartYaml(file, repository)) return true
-  const parentFolderPath = toNormalizedPath(getFolderPath(file, repository), '..')
+  const parentFolderPath = toNormalizedPath(getNormalizedFolderPath(file, repository), '..')
   return repository.isChartYamlOfVcluster(toNormalizedPath(parentFolderPath, 'Chart.yaml'))
-}
-
-/**
- * Checks whether the evaluation has failed on a file, or on something that refers to the file. Only
- * "relevant" gaps count: those that can hide or change a virtual cluster.
- */
-function hasEvaluationFailedAtFile(filePath: string, repository: RepositoryWithFiles): boolean {
-  return repository.isFileUsedByRelevantGap(filePath)
 }
 
 function createCluster(
@@ -221,7 +215,7 @@ function guessHasInstaller(
   const isLooseCollectionOfFiles = !repository.definesWhatIsInstalled
   if (isLooseCollectionOfFiles) return true
   // The part on which the evaluation has failed may install this release.
-  if (hasEvaluationFailedAtFile(filePath, repository)) return null
+  if (repository.isFileUsedByRelevantGap(filePath)) return null
   // A file that is not YAML, such as a script or Terraform, is taken to be an installer itself.
   if (!yamlFilePattern.test(filePath)) return true
   // The evaluation reaches every HelmRelease and Application that is installed. It has not reached this one.
@@ -264,7 +258,7 @@ function isApplicationOfOtherChart(
   const isApplication = result.ok && result.kind === 'argo-cd'
   if (!isApplication) return false
   // The question is open only if the evaluation could not follow the Application to its chart.
-  if (!hasEvaluationFailedAtFile(repository.getPath(file), repository)) return false
+  if (!repository.isFileUsedByRelevantGap(repository.getPath(file))) return false
   const hasValuesBelowVclusterKey = vclusterValuesPattern.test(file.text)
   return !hasValuesBelowVclusterKey && installsOwnChartWithDependencies(file, repository)
 }

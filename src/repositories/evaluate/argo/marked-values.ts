@@ -101,8 +101,7 @@ export function markAllScalars(value: GoValue, marker: string): GoValue {
   if (isGoMap(value)) {
     return createGoMap(Object.entries(value).map(([key, item]) => [key, markAllScalars(item, marker)]))
   }
-  if (value instanceof MarkedValue) return value
-  // A `GoObject` is a value with methods, such as a time, and not a scalar.
+  // A `GoObject` is either a scalar that is already wrapped, or a value with methods, such as a time.
   if (value instanceof GoObject) return value
   return new MarkedValue(value, marker)
 }
