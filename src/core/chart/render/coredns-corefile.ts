@@ -25,7 +25,7 @@ export function formatIndentedCorefile(
   const needsVclusterPlugin = isEmbedded && isTruthyInGo(context.getValue('networking.resolveDNS'))
   const rewritesNodeNames = isTruthyInGo(context.getValue('networking.advanced.proxyKubelets.byHostname'))
   const hostFallbackZone = fallsBackToHostDns(context) ? 'cluster.local ' : ''
-  const lines = [
+  return joinLines([
     '  .:1053 {',
     '      errors',
     '      health',
@@ -52,8 +52,12 @@ export function formatIndentedCorefile(
     '  }',
     '',
     '  import /etc/coredns/custom/*.server',
-  ]
-  return lines.filter((line) => line !== null).join('\n')
+  ])
+}
+
+/** Joins lines and blocks of lines. A null stands for an optional part that is left out. */
+export function joinLines(parts: readonly (string | null)[]): string {
+  return parts.filter((part) => part !== null).join('\n')
 }
 
 function fallsBackToHostDns(context: TemplateContext): boolean {

@@ -4,7 +4,12 @@ import { toYaml } from '../../text/go/to-yaml.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import type { TemplateContext } from './context.ts'
 import { indentEveryLine, readAsBlockScalars } from './block-scalars.ts'
-import { type ExtraDnsZonesFormatter, formatIndentedCorefile, isCoreDnsEmbedded } from './coredns-corefile.ts'
+import {
+  type ExtraDnsZonesFormatter,
+  formatIndentedCorefile,
+  isCoreDnsEmbedded,
+  joinLines,
+} from './coredns-corefile.ts'
 
 // Charts up to 0.25 store the manifests of CoreDNS as text in a ConfigMap, and the control plane applies them
 // inside the virtual cluster. This file reproduces that text byte for byte.
@@ -134,11 +139,6 @@ metadata:
 data:
 ${indentEveryLine(2, `Corefile: |-\n${corefile}`)}
   NodeHosts: ""`
-}
-
-/** Joins lines and blocks of lines. A null stands for an optional part that is left out. */
-function joinLines(parts: readonly (string | null)[]): string {
-  return parts.filter((part) => part !== null).join('\n')
 }
 
 /** Writes a value as indented YAML. Returns null if the value is empty. */

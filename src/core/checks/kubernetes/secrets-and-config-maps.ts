@@ -1,7 +1,7 @@
 import type { ConfigMap, Secret } from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { decodeBase64, encodeUtf8 } from '../../text/go/encodings.ts'
-import { parseJson } from '../../text/json.ts'
+import { isObject, parseJson } from '../../text/json.ts'
 import type { ChecksByKubernetesType, StringMap } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
@@ -93,9 +93,7 @@ function readSecretText(
 
 function isJsonObjectOrNull(text: string): boolean {
   const value = parseJson(text)
-  const isValidJson = value !== undefined
-  if (!isValidJson) return false
-  return value === null || (typeof value === 'object' && !Array.isArray(value))
+  return value === null || isObject(value)
 }
 
 function validateConfigMap(

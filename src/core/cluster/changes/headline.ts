@@ -3,6 +3,7 @@ import { type ChangeEffect, getEffectGroup, summariseEffect, type WorstEffectTex
 import type { EffectGroup, EffectId } from './effect-kinds.ts'
 import { type ChangedValueRow, effectsOfNoSingleSetting } from './rows.ts'
 import { getChartMinorNumber, type RenderedRelease } from './rendered-release.ts'
+import { hasEffect } from './version-notes.ts'
 
 // Writes the one-line summary of a change to a running virtual cluster, and the title and note of each group
 // of effects below it. A row is one changed setting with its effects.
@@ -69,13 +70,9 @@ const seriousConsequenceTitles: readonly EffectTitle[] = [
   },
 ]
 
-function hasEffect(effects: readonly ChangeEffect[], id: EffectId): boolean {
-  return effects.some(({ name }) => name === id)
-}
-
 /** Returns the first title that applies to one of the effects, or null. */
 function findWorstTitle(titles: readonly EffectTitle[], effects: readonly ChangeEffect[]): string | null {
-  const worstEntry = titles.find(({ effectIds }) => effectIds.some((id) => hasEffect(effects, id)))
+  const worstEntry = titles.find(({ effectIds }) => hasEffect(effects, ...effectIds))
   return worstEntry ? worstEntry.title() : null
 }
 

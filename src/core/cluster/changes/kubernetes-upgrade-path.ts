@@ -154,13 +154,7 @@ function listMinorUpgrades(
   const runningMinorNumber = readKubeMinorNumber(runningRelease)
   const targetMinorNumber = readKubeMinorNumber(targetRelease)
   if (!runningMinorNumber || !targetMinorNumber) return []
-  // The last upgrade ends with the tag of the target. Only the digest must go if the chart has several
-  // Kubernetes images, because a digest identifies a single image.
-  const mustDropDigest =
-    hasSeveralKubernetesImages(targetRelease) || hasSeveralKubernetesImages(runningRelease)
-  const targetTag = mustDropDigest
-    ? readKubernetesTag(targetRelease)
-    : readKubernetesTagWithDigest(targetRelease)
+  const targetTag = getKubernetesTagToCarryOver(targetRelease, runningRelease)
   const upgrades: KubernetesMinorUpgrade[] = []
   for (let minorNumber = runningMinorNumber + 1; minorNumber <= targetMinorNumber; minorNumber++) {
     const kubeMinor = formatKubeMinor(minorNumber)

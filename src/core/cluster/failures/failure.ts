@@ -20,6 +20,9 @@ import {
   type FailureContext,
   buildFailureContext,
   compareRecoveries,
+  afterManualAction,
+  afterRestoreFromBackup,
+  whenNodeIsAvailable,
 } from './losses.ts'
 import type { BlockedEviction } from './moves.ts'
 import { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
@@ -79,9 +82,6 @@ export interface FailureOutcome {
   readonly refused: readonly BlockedEviction[]
 }
 
-const afterManualAction: Recovery = { until: 'hand' }
-const afterRestoreFromBackup: Recovery = { until: 'restore' }
-const whenNodeIsAvailable: Recovery = { until: 'node' }
 const whenStoreIsBack: Recovery = { until: 'store' }
 const whenHostApiIsBack: Recovery = { until: 'host' }
 

@@ -70,9 +70,9 @@ export interface Recovery {
   readonly needsDeletion?: true
 }
 
-const whenNodeIsAvailable: Recovery = { until: 'node' }
-const afterRestoreFromBackup: Recovery = { until: 'restore' }
-const afterManualAction: Recovery = { until: 'hand' }
+export const whenNodeIsAvailable: Recovery = { until: 'node' }
+export const afterRestoreFromBackup: Recovery = { until: 'restore' }
+export const afterManualAction: Recovery = { until: 'hand' }
 
 /** Returns a recovery that needs no action, and takes the sum of the delays. */
 export const buildRecoveryAfterDelays = (...delays: readonly SecondsRange[]): Recovery => ({

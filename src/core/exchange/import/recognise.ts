@@ -87,25 +87,14 @@ function extractDryRunManifests(text: string): string | null {
  */
 const splitDocumentsCached = memoizeRecent((text: string) => splitDocuments(text))
 
-/** Returns a getter that computes its value on the first call, and then keeps the value. */
-function computeOnFirstUse<Value extends object>(compute: () => Value): () => Value {
-  let value: Value | undefined
-  return () => {
-    value ??= compute()
-    return value
-  }
-}
-
 function createReaderInput(
   { wholeText, text }: Pick<ReaderInput, 'wholeText' | 'text'>,
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): ReaderInput {
   // Splitting and parsing are slow, and the first readers need neither.
-  const getDocuments = computeOnFirstUse(() => splitDocumentsCached(text))
-  const getParsedYaml = computeOnFirstUse(() =>
-    parseYamlReleases(text, getDocuments(), knownSettings, options),
-  )
+  const getDocuments = memoizeRecent(() => splitDocumentsCached(text))
+  const getParsedYaml = memoizeRecent(() => parseYamlReleases(text, getDocuments(), knownSettings, options))
   const importEmbeddedFiles = (filesText: string): ReaderResult => {
     const input = createReaderInput({ wholeText: filesText, text: filesText }, knownSettings, options)
     return runReaders(embeddedFileReaders, input)

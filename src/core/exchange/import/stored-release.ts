@@ -9,31 +9,13 @@ import { countNestedValues, readValues, getYamlErrorReason } from '../../text/va
 import { type FoundRelease, keepLiteralNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import { readStoredChartAndName } from './helm-facts.ts'
 import { readDecodedDataKey } from './references.ts'
-import {
-  buildRelease,
-  type ReleaseReader,
-  createUnreadableObjectFailure,
-  type ValueLayers,
-} from './value-layers.ts'
+import { buildRelease, type ReleaseReader, createUnreadableObjectFailure } from './value-layers.ts'
 
 // Reads a release from the objects that an installation leaves in the host cluster. There is one reader for
 // vCluster's config Secret, and one for Helm's release Secret.
 //
 // A reader gets an `objectInDocument`: a Kubernetes `object`, together with its place in the imported text.
 // The reader returns null if it does not know that kind of object.
-
-/**
- * Describes the values of a stored release. An installer such as Flux merges several "layers" of values. A
- * stored release has only one layer, because its values are already merged.
- */
-function createSingleLayer(decodedValues: JsonObject): ValueLayers {
-  return { mainValues: { decodedValues } }
-}
-
-/**
- * An import can show the user remarks about values that it could not take over. A stored release needs none.
- */
-const noImportRemarks = [] as const
 
 /**
  * Reads the Secret `vc-config-<release>` of charts since 0.20. Its `config.yaml` contains all values that the
@@ -56,7 +38,7 @@ export const readConfigSecret: ReleaseReader = (objectInDocument) => {
       t`The config.yaml in Secret ${secretName}: ${getYamlErrorReason(parsed)}`,
     )
   return buildRelease(objectInDocument, {
-    layers: createSingleLayer(parsed.values),
+    layers: { mainValues: { decodedValues: parsed.values } },
     kind: 'config-secret',
     title: t`Config Secret ${secretName}`,
     includesChartDefaults: true,
@@ -66,7 +48,7 @@ export const readConfigSecret: ReleaseReader = (objectInDocument) => {
       readNonEmptyText(object, ['metadata', 'namespace']),
     ),
     ...detectInstaller(object),
-    notes: noImportRemarks,
+    notes: [],
   })
 }
 
@@ -164,14 +146,14 @@ export const readHelmReleaseSecret: ReleaseReader = (objectInDocument) => {
   const revision = getAtPath(storedRelease, ['version'])
   return buildRelease(objectInDocument, {
     ...readStoredChartAndName(storedRelease),
-    layers: createSingleLayer(isObject(userValues) ? userValues : {}),
+    layers: { mainValues: { decodedValues: isObject(userValues) ? userValues : {} } },
     kind: 'helm-release',
     title:
       typeof revision === 'number'
         ? t`Helm release ${releaseName}, revision ${revision}`
         : t`Helm release ${releaseName}`,
     ...(typeof revision === 'number' && { revision }),
-    notes: noImportRemarks,
+    notes: [],
   })
 }
 

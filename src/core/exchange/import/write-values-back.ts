@@ -33,13 +33,12 @@ export async function writeValuesBackOrExtract(
   newValues: JsonObject,
   options: ImportOptions,
 ): Promise<TextWithNewValues> {
-  if (release.isValuesFile)
-    return { text: writePlainValuesFile(fileText, release, newValues), isWholeFile: true }
-
-  const patchedFileText = await patchAndVerifyEmbeddedValues(fileText, newValues, options)
-  if (patchedFileText !== null) return { text: patchedFileText, isWholeFile: true }
-
-  return { text: writePlainValuesFile(fileText, release, newValues), isWholeFile: false }
+  const { isValuesFile } = release
+  if (!isValuesFile) {
+    const patchedFileText = await patchAndVerifyEmbeddedValues(fileText, newValues, options)
+    if (patchedFileText !== null) return { text: patchedFileText, isWholeFile: true }
+  }
+  return { text: writePlainValuesFile(fileText, release, newValues), isWholeFile: isValuesFile }
 }
 
 /** Writes the new values as a plain values file, with the comments and the key order of the old values. */

@@ -74,11 +74,9 @@ export function buildHostlessApplyBlocks(
 ): readonly RunbookBlock[] {
   const { deploymentMode } = input.runningRelease
   const installerId = input.installer.tool
-  // Standalone and Docker each have an installer of their own, whose upgrade commands we have not tested. So
-  // a warning comes first. Another installer, such as vCluster Platform, gets no warning.
-  const usesStandaloneInstaller = deploymentMode === 'standalone' && installerId === 'standalone'
-  const usesDockerInstaller = deploymentMode === 'docker' && installerId === 'docker'
-  const needsWarning = (usesStandaloneInstaller || usesDockerInstaller) && changesVersion(change)
+  // Standalone and Docker each have an installer whose ID is the deployment mode. We have not tested their
+  // upgrade commands, so a warning comes first. Other installers, such as vCluster Platform, get none.
+  const needsWarning = deploymentMode === installerId && changesVersion(change)
   // The usual commands for Standalone only replace the settings. A new version needs other commands.
   const isStandaloneUpgrade = installerId === 'standalone' && changesVersion(change)
   const commandArguments = collectCommandArguments(input, change.newRelease, filesAndVersion)

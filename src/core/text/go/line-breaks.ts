@@ -34,14 +34,16 @@ const trailingWhitespacePattern = /(?<![ \t\r\n])[ \t\r\n]+$/
 export const trimTrailingAsciiWhitespace = (text: string): string =>
   text.replace(trailingWhitespacePattern, '')
 
+const breakCharacterSource = String.raw`[\n\r\u0085\u2028\u2029]`
+
 /** Matches each line break of Go: CRLF, LF, CR or a Unicode break. */
-const lineBreakPattern = /\r\n|[\n\r\u0085\u2028\u2029]/g
+const lineBreakPattern = new RegExp(String.raw`\r\n|${breakCharacterSource}`, 'g')
 
 /**
  * Matches a "run": one or more line breaks, with the spaces and tabs around them. The lookbehind makes a
  * match start only at the first of several spaces, which keeps the search linear.
  */
-const breakRunPattern = /(?<![ \t])(?:[ \t]*[\n\r\u0085\u2028\u2029])+[ \t]*/g
+const breakRunPattern = new RegExp(String.raw`(?<![ \t])(?:[ \t]*${breakCharacterSource})+[ \t]*`, 'g')
 
 /** Returns a line break as Go reads it. U+2028 and U+2029 are preserved, and any other becomes a newline. */
 function normalizeBreak(lineBreak: string): string {
@@ -122,12 +124,12 @@ function readBlockLines(rawValue: string, { indent, chomping }: ScalarEvent): st
 
 function removeIndentation(lines: string, width: number): string {
   if (width <= 0) return lines
-  const indentationPattern = new RegExp(String.raw`(?<=^|[\n\r\u0085\u2028\u2029]) {1,${width}}`, 'g')
+  const indentationPattern = new RegExp(`(?<=^|${breakCharacterSource}) {1,${width}}`, 'g')
   return lines.replace(indentationPattern, '')
 }
 
 /** Matches `---` or `...` at the start of a line. */
-const documentMarkerPattern = /(?:^|[\n\r\u0085\u2028\u2029])(?:---|\.\.\.)(?:\s|$)/
+const documentMarkerPattern = new RegExp(String.raw`(?:^|${breakCharacterSource})(?:---|\.\.\.)(?:\s|$)`)
 
 /**
  * Folds the content of a double-quoted scalar. The line breaks that remain are written as escapes such as

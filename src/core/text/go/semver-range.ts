@@ -70,10 +70,11 @@ function satisfiesAlternative(version: SemanticVersion, comparisons: readonly Co
 
 function satisfiesComparison(version: SemanticVersion, comparison: Comparison): boolean {
   const { operator, target, precision } = comparison
-  if (precision === 'none') return satisfiesLoneWildcard(version, comparison)
+  // A lone wildcard, as in `x` or `>=*`, has the target 0.0.0.
+  const isLoneWildcard = precision === 'none'
   const order = compareVersions(version, target)
   // A "series" is all versions of one major or minor version, such as `1.x` or `1.2`.
-  const targetsSeries = precision !== 'patch'
+  const targetsSeries = precision === 'major' || precision === 'minor'
   const isInSeries = targetsSeries && isInTargetSeries(version, comparison)
   switch (operator) {
     case '!=':
@@ -88,38 +89,19 @@ function satisfiesComparison(version: SemanticVersion, comparison: Comparison): 
       return order >= 0
     case '<=':
     case '=<':
+      // For `<=*`, the Go library accepts every patch release of 0.0.
+      if (isLoneWildcard) return version.major === 0 && version.minor === 0
       // `<=1.2` includes 1.2.9.
       return order <= 0 || isInSeries
     case '^':
       return order >= 0 && isWithinCaretLimit(version, comparison)
     case '':
     case '=':
+      if (isLoneWildcard) return order >= 0
       return targetsSeries ? order >= 0 && isInSeries : order === 0
     default:
       // The remaining operators are `~` and `~>`. For a series, they mean the same as `=`.
       return order >= 0 && (targetsSeries ? isInSeries : isWithinTildeLimit(version, target))
-  }
-}
-
-/** Checks a comparison whose version is only a wildcard, such as `x` or `>=*`. Its target is 0.0.0. */
-function satisfiesLoneWildcard(version: SemanticVersion, comparison: Comparison): boolean {
-  const order = compareVersions(version, comparison.target)
-  switch (comparison.operator) {
-    case '!=':
-      return order !== 0
-    case '>':
-      return order > 0
-    case '<':
-      return order < 0
-    case '<=':
-    case '=<':
-      // The Go library accepts every patch release of 0.0 here.
-      return version.major === 0 && version.minor === 0
-    case '^':
-      return order >= 0 && isWithinCaretLimit(version, comparison)
-    default:
-      // The remaining operators, such as `=`, `>=` and `~`, have no upper limit.
-      return order >= 0
   }
 }
 

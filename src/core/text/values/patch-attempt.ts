@@ -68,13 +68,12 @@ function collectReplacements(state: PatchState, newValues: JsonObject): void {
  * Describes where the root stands. A value usually follows `key:` or a dash, but the root follows nothing.
  */
 function createRootPlace(root: YamlNode): ValuePlace {
-  // `patchValue` inserts a colon if one is missing, as in `{key}`. The root needs no colon.
-  const isColonMissing = false
   return {
     node: root,
     offsetAfterColonOrDash: root.start,
     column: 0,
-    hasColon: !isColonMissing,
+    // The root has no colon. But false would make `patchValue` insert one, as it does for the key in `{a}`.
+    hasColon: true,
     isItem: false,
     isInFlow: false,
     depth: 0,

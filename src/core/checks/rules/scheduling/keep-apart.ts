@@ -49,8 +49,11 @@ export const buildKeepApartFix = cachePerWorkload((context, workload): Fix => {
 
 /** Builds a fix that applies the edits, and also changes the user's answer to how many nodes there are. */
 function buildMoreNodesFix({ replicas }: WorkloadWithPaths, edits: readonly Edit[]): Fix {
-  const fixWithEdits = fix.toConfirm(t`Plan for ${replicas} nodes`, ...edits)
-  return { ...fixWithEdits, patch: { ...fixWithEdits.patch, cluster: { nodes: replicas } } }
+  return {
+    kind: 'confirm',
+    title: t`Plan for ${replicas} nodes`,
+    patch: { edits, cluster: { nodes: replicas } },
+  }
 }
 
 /**

@@ -165,40 +165,25 @@ function buildStandaloneOrDockerSteps(
   shell: Shell,
 ): readonly InstallStep[] {
   // Docker runs on the user's computer. Its commands always read a values file, because every upgrade needs
-  // the file again.
-  if (installer.deploymentMode === 'docker') return buildStepsWithValuesFile(installer, request, shell)
+  // the file again. Standalone runs on a Linux server, so its commands always use a POSIX shell. The user may
+  // have chosen to paste the values there, instead of copying a file to the server.
+  const isDocker = installer.deploymentMode === 'docker'
+  const scriptShell = isDocker ? shell : 'posix'
+  const readingCommand = isDocker ? undefined : installer.saveValuesOnServerCommand
+  const input = request.delivery?.stdinText
+  const pastedValues = readingCommand && input ? { readingCommand, input } : null
 
-  // Standalone runs on a Linux server, so its commands always use a POSIX shell. The user may have chosen to
-  // paste the values there, instead of copying a file to the server.
-  const { saveValuesOnServerCommand } = installer
-  const valuesToPaste = request.delivery?.stdinText
-  if (!valuesToPaste || !saveValuesOnServerCommand)
-    return buildStepsWithValuesFile(installer, request, 'posix')
-
-  // The install step first saves the pasted values on the server, so its other commands need no values file.
-  const steps = buildHostlessInstallSteps(installer, request.config, request.chart, /* valuesFile */ null)
+  // The install step first saves pasted values on the server, so its other commands need no values file.
+  const valuesFile = pastedValues ? null : 'values.yaml'
+  const steps = buildHostlessInstallSteps(installer, request.config, request.chart, valuesFile)
   return steps.map(({ commands, ...step }): InstallStep => {
+    const isInstallStep = step.id === 'install'
     const script =
-      step.id === 'install'
-        ? buildScriptWithInput(
-            { readingCommand: saveValuesOnServerCommand, input: valuesToPaste, laterCommands: commands.text },
-            'posix',
-          )
-        : buildShellScript(commands.text, 'posix')
-    return { ...step, readsFiles: false, script }
+      isInstallStep && pastedValues
+        ? buildScriptWithInput({ ...pastedValues, laterCommands: commands.text }, scriptShell)
+        : buildShellScript(commands.text, scriptShell)
+    return { ...step, readsFiles: isInstallStep && !pastedValues, script }
   })
-}
-
-function buildStepsWithValuesFile(
-  installer: HostlessInstaller,
-  { config, chart }: InstallRequest,
-  shell: Shell,
-): readonly InstallStep[] {
-  return buildHostlessInstallSteps(installer, config, chart, 'values.yaml').map(({ commands, ...step }) => ({
-    ...step,
-    readsFiles: step.id === 'install',
-    script: buildShellScript(commands.text, shell),
-  }))
 }
 
 /** Returns the step that adds nodes to the host cluster, if the user has decided to add some. */
