@@ -393,6 +393,17 @@ interface Diagnosed extends Sign {
   readonly answers: readonly [Cause, ...Cause[]]
 }
 
+/** If nothing was recognised: the symptoms from which a user can choose, and the command to run for each. */
+interface SymptomChoices {
+  readonly symptoms: readonly {
+    readonly id: string
+    readonly group: string
+    readonly title: string
+    /** Null if the error itself must be pasted. */
+    readonly command: string | null
+  }[]
+}
+
 /** Other information in the text. */
 interface Besides {
   /** Status from tables in the text, such as `Control plane of lab: 1 of 1 ready`. */
@@ -411,20 +422,29 @@ interface Besides {
 export type Diagnosis =
   | (Diagnosed & Besides & { readonly kind: 'cause'; readonly answer: 'cause' })
   | (Diagnosed & Besides & { readonly kind: 'unclear'; readonly answer: 'unknown'; readonly next: string })
-  | (Besides & {
-      readonly kind: 'unknown'
-      readonly answer: 'unknown'
-      readonly next: string
-      readonly message: { readonly text: string; readonly line: number; readonly from: string | null } | null
-      readonly setting: DiagnosedSetting | null
-    })
+  | (Besides &
+      Partial<SymptomChoices> & {
+        readonly kind: 'unknown'
+        readonly answer: 'unknown'
+        readonly next: string
+        readonly message: {
+          readonly text: string
+          readonly line: number
+          readonly from: string | null
+        } | null
+        readonly setting: DiagnosedSetting | null
+      })
   | {
       readonly kind: 'harmless'
       readonly answer: 'healthy'
       readonly because: readonly string[]
       readonly seen: readonly Sign[]
     }
-  | { readonly kind: 'nothing'; readonly answer: 'healthy'; readonly because: readonly string[] }
+  | (Partial<SymptomChoices> & {
+      readonly kind: 'nothing'
+      readonly answer: 'healthy'
+      readonly because: readonly string[]
+    })
 
 /**
  * Finds the cause of an error in pods, events, log lines, or the output of Helm, Argo CD, Flux, vcluster or

@@ -23,9 +23,10 @@ const nodeVersionChecksum = crc32(`${process.version} ${process.arch}`);
 const chunkFolder = path.join(import.meta.dirname, "chunks");
 const cacheFolder = canUseCache() ? prepareCacheFolder() : null;
 const loadedModulesByName = new Map();
-/** These run at exit, when V8 has compiled all functions that the command needs. */
+/** The cache is written at exit, when V8 has compiled all functions that the command needs. */
 const pendingCacheWrites = [];
 process.on("exit", updateCache);
+// Loading this chunk starts the command.
 const { finished } = requireChunk("./terminal.cjs");
 await finished;
 function canUseCache() {

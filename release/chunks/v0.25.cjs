@@ -6,142 +6,14 @@ ${n.join(``).trimEnd()}
 `);return n.every(e=>e.startsWith(t)||e.trim()===``)?n.map(e=>e.slice(t.length)).join(`
 `).replace(u,``):null}function p(e,t){let n=` `.repeat(e);return n+t.replaceAll(`
 `,`
-${n}`)}var m=`coredns.yaml`,h=`controlPlane.coredns.deployment`,g=`controlPlane.coredns.service`,_={path:`/health`,port:8080,delaySeconds:60,periodSeconds:10},v={path:`/ready`,port:8181,delaySeconds:0,periodSeconds:2};function y(e){return t.en(e.getValue(`controlPlane.coredns.embedded`))}function b(e,{indent:n}){return t.en(e)?`
-${p(n,i.u(e))}`:``}function x(e,n,{indent:r}){return t.en(n)?`
-${p(r,`${e}:`)}${b(n,{indent:r+2})}`:``}function S({path:e,port:t,delaySeconds:n,periodSeconds:r}){return`            httpGet:
-              path: ${e}
-              port: ${t}
-              scheme: HTTP
-            initialDelaySeconds: ${n}
-            periodSeconds: ${r}
-            timeoutSeconds: 1
-            successThreshold: 1
-            failureThreshold: 3`}function C(e,n){let r=e.getValue(`controlPlane.coredns.overwriteConfig`);return t.en(r)?p(8,t.sn(r)):`  .:1053 {
-      errors
-      health
-      ready${y(e)&&t.en(e.getValue(`networking.resolveDNS`))?`
-      vcluster`:``}${w(e)}
-      kubernetes${n.formatExtraDnsZones(e)} cluster.local in-addr.arpa ip6.arpa {${y(e)?`
-          kubeconfig /data/vcluster/admin.conf`:``}
-          pods insecure
-          fallthrough ${T(e)?`cluster.local `:``}in-addr.arpa ip6.arpa
-      }
-      hosts /etc/NodeHosts {
-          ttl 60
-          reload 15s
-          fallthrough
-      }
-      prometheus :9153
-      ${T(e)?`forward . {{.HOST_CLUSTER_DNS}}`:t.en(e.getValue(`policies.networkPolicy.enabled`))?`forward . /etc/resolv.conf ${t.sn(e.getValue(`policies.networkPolicy.fallbackDns`))} {
+${n}`)}function m(e){return t.en(e.getValue(`controlPlane.coredns.embedded`))}function h(e,n){let r=e.getValue(`controlPlane.coredns.overwriteConfig`);if(t.en(r))return p(8,t.sn(r));let i=m(e),a=i&&t.en(e.getValue(`networking.resolveDNS`)),o=t.en(e.getValue(`networking.advanced.proxyKubelets.byHostname`)),s=_(e)?`cluster.local `:``;return g([`  .:1053 {`,`      errors`,`      health`,`      ready`,a?`      vcluster`:null,o?`      rewrite name regex .*\\.nodes\\.vcluster\\.com kubernetes.default.svc.cluster.local`:null,`      kubernetes${n(e)} cluster.local in-addr.arpa ip6.arpa {`,i?`          kubeconfig /data/vcluster/admin.conf`:null,`          pods insecure`,`          fallthrough ${s}in-addr.arpa ip6.arpa`,`      }`,`      hosts /etc/NodeHosts {`,`          ttl 60`,`          reload 15s`,`          fallthrough`,`      }`,`      prometheus :9153`,`      ${_(e)?`forward . {{.HOST_CLUSTER_DNS}}`:t.en(e.getValue(`policies.networkPolicy.enabled`))?`forward . /etc/resolv.conf ${t.sn(e.getValue(`policies.networkPolicy.fallbackDns`))} {
           policy sequential
-      }`:`forward . /etc/resolv.conf`}
-      cache 30
-      loop
-      loadbalance
-  }
-
-  import /etc/coredns/custom/*.server`}var w=e=>t.en(e.getValue(`networking.advanced.proxyKubelets.byHostname`))?`
-      rewrite name regex .*\\.nodes\\.vcluster\\.com kubernetes.default.svc.cluster.local`:``,T=e=>t.en(e.getValue(`networking.advanced.fallbackHostCluster`)),E=`
-      dnsPolicy: Default
-      volumes:
-        - name: config-volume
-          configMap:
-            name: coredns
-            items:
-              - key: Corefile
-                path: Corefile
-              - key: NodeHosts
-                path: NodeHosts
-        - name: custom-config-volume
-          configMap:
-            name: coredns-custom
-            optional: true`;function D(e,{k8sAppLabel:n,schedulingKeys:r}){let a=t=>e.getValue(`${h}.${t}`),o=r.map(e=>x(e,a(e),{indent:6})).join(``),s=x(`annotations`,a(`annotations`),{indent:2}),c=b(a(`labels`),{indent:4}),l=x(`annotations`,a(`pods.annotations`),{indent:6}),u=b(a(`pods.labels`),{indent:8}),d=b(a(`nodeSelector`),{indent:8});return`apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: coredns
-  namespace: kube-system${s}
-  labels:
-    k8s-app: ${n}
-    kubernetes.io/name: "CoreDNS"${c}
-spec:
-  replicas: ${t.sn(a(`replicas`))}
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-  selector:
-    matchLabels:
-      k8s-app: ${n}
-  template:
-    metadata:${l}
-      labels:
-        k8s-app: ${n}${u}
-    spec:
-      priorityClassName: ${function(e){let n=e.getValue(`controlPlane.coredns.priorityClassName`);return n===void 0?``:i.l(t.sn(n))}(e)}
-      serviceAccountName: coredns
-      nodeSelector:
-        kubernetes.io/os: linux${d}${o}${O(e)}
-      containers:
-        - name: coredns
-          image: ${function(e){let n=e.getValue(`${h}.image`);if(!t.en(n))return`{{.IMAGE}}`;let r=e.getValue(`controlPlane.advanced.defaultImageRegistry`);return t.en(r)?`${t.sn(r)}/${t.sn(n)}`:t.sn(n)}(e)}
-          imagePullPolicy: IfNotPresent${x(`resources`,e.getValue(`${h}.resources`),{indent:10})}
-          args: [ "-conf", "/etc/coredns/Corefile" ]
-          volumeMounts:
-            - name: config-volume
-              mountPath: /etc/coredns
-              readOnly: true
-            - name: custom-config-volume
-              mountPath: /etc/coredns/custom
-              readOnly: true
-          securityContext:
-            runAsNonRoot: true
-            runAsUser: {{.RUN_AS_USER}}
-            runAsGroup: {{.RUN_AS_GROUP}}
-            allowPrivilegeEscalation: false
-            capabilities:
-              add:
-                - NET_BIND_SERVICE
-              drop:
-                - ALL
-            readOnlyRootFilesystem: true
-          livenessProbe:
-${S(_)}
-          readinessProbe:
-${S(v)}${E}`}var O=e=>t.en(e.getValue(`policies.podSecurityStandard`))?`
-      securityContext:
-        seccompProfile:
-          type: RuntimeDefault`:``,k=`
-  ports:
-    - name: dns
-      port: 53
-      targetPort: 1053
-      protocol: UDP
-    - name: dns-tcp
-      port: 53
-      targetPort: 1053
-      protocol: TCP
-    - name: metrics
-      port: 9153
-      protocol: TCP`;function A(e,{label:n,hasOwnPods:r}){let a=t=>e.getValue(`${g}.${t}`),o=r&&!t.en(a(`spec.selector`))?`
-  selector:
-    k8s-app: ${n}`:``;return`apiVersion: v1
-kind: Service
-metadata:
-  name: kube-dns
-  namespace: kube-system
-  annotations:
-    prometheus.io/port: "9153"
-    prometheus.io/scrape: "true"${b(a(`annotations`),{indent:4})}
-  labels:
-    k8s-app: ${n}
-    kubernetes.io/cluster-service: "true"
-    kubernetes.io/name: "CoreDNS"${b(a(`labels`),{indent:4})}
-spec:
-${p(2,i.u(a(`spec`)))}${o}${t.en(a(`spec.ports`))?``:k}`}var j=`apiVersion: v1
+      }`:`forward . /etc/resolv.conf`}`,`      cache 30`,`      loop`,`      loadbalance`,`  }`,``,`  import /etc/coredns/custom/*.server`])}function g(e){return e.filter(e=>e!==null).join(`
+`)}function _(e){return t.en(e.getValue(`networking.advanced.fallbackHostCluster`))}var v=`coredns.yaml`,y=`apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: coredns
-  namespace: kube-system`,M=`apiVersion: rbac.authorization.k8s.io/v1
+  namespace: kube-system`,b=`apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   labels:
@@ -164,7 +36,7 @@ rules:
       - endpointslices
     verbs:
       - list
-      - watch`,N=`apiVersion: rbac.authorization.k8s.io/v1
+      - watch`,x=`apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   annotations:
@@ -179,15 +51,41 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: coredns
-    namespace: kube-system`,P=(e,t)=>`apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: coredns
-  namespace: kube-system
-data:
-${p(2,`Corefile: |-
-${C(e,t)}`)}
-  NodeHosts: ""`;function F(e){return r=>!L(r)||!r.versionSpecific.deploysControlPlanePods(r)?[]:[{apiVersion:`v1`,kind:`ConfigMap`,metadata:{name:I(r),namespace:n.z(r.release.namespace),...n.L(`annotations`,r.getValue(`controlPlane.advanced.globalMetadata.annotations`))},data:function(e,n){let r=e.getValue(`controlPlane.coredns.overwriteManifests`);return t.en(r)?d({[m]:p(2,t.sn(r))}):y(e)?d({Corefile:C(e,n),[m]:p(2,`apiVersion: v1
+    namespace: kube-system`;function S(e,{indent:n}){return t.en(e)?p(n,i.u(e)):null}function C(e,n,{indent:r}){return t.en(n)?g([p(r,`${e}:`),S(n,{indent:r+2})]):null}var w=`controlPlane.coredns.deployment`,T=`      securityContext:
+        seccompProfile:
+          type: RuntimeDefault`,E=`      volumes:
+        - name: config-volume
+          configMap:
+            name: coredns
+            items:
+              - key: Corefile
+                path: Corefile
+              - key: NodeHosts
+                path: NodeHosts
+        - name: custom-config-volume
+          configMap:
+            name: coredns-custom
+            optional: true`;function D(e,{k8sAppLabel:n,schedulingKeys:r}){let a=t=>e.getValue(`${w}.${t}`),o=t.en(e.getValue(`policies.podSecurityStandard`));return g([`apiVersion: apps/v1`,`kind: Deployment`,`metadata:`,`  name: coredns`,`  namespace: kube-system`,C(`annotations`,a(`annotations`),{indent:2}),`  labels:`,`    k8s-app: ${n}`,`    kubernetes.io/name: "CoreDNS"`,S(a(`labels`),{indent:4}),`spec:`,`  replicas: ${t.sn(a(`replicas`))}`,`  strategy:`,`    type: RollingUpdate`,`    rollingUpdate:`,`      maxUnavailable: 1`,`  selector:`,`    matchLabels:`,`      k8s-app: ${n}`,`  template:`,`    metadata:`,C(`annotations`,a(`pods.annotations`),{indent:6}),`      labels:`,`        k8s-app: ${n}`,S(a(`pods.labels`),{indent:8}),`    spec:`,`      priorityClassName: ${function(e){let n=e.getValue(`controlPlane.coredns.priorityClassName`);return n===void 0?``:i.l(t.sn(n))}(e)}`,`      serviceAccountName: coredns`,`      nodeSelector:`,`        kubernetes.io/os: linux`,S(a(`nodeSelector`),{indent:8}),...r.map(e=>C(e,a(e),{indent:6})),o?T:null,`      containers:`,g([`        - name: coredns`,`          image: ${function(e){let n=e.getValue(`${w}.image`);if(!t.en(n))return`{{.IMAGE}}`;let r=e.getValue(`controlPlane.advanced.defaultImageRegistry`);return t.en(r)?`${t.sn(r)}/${t.sn(n)}`:t.sn(n)}(e)}`,`          imagePullPolicy: IfNotPresent`,C(`resources`,e.getValue(`${w}.resources`),{indent:10}),`          args: [ "-conf", "/etc/coredns/Corefile" ]`,`          volumeMounts:`,`            - name: config-volume`,`              mountPath: /etc/coredns`,`              readOnly: true`,`            - name: custom-config-volume`,`              mountPath: /etc/coredns/custom`,`              readOnly: true`,`          securityContext:`,`            runAsNonRoot: true`,`            runAsUser: {{.RUN_AS_USER}}`,`            runAsGroup: {{.RUN_AS_GROUP}}`,`            allowPrivilegeEscalation: false`,`            capabilities:`,`              add:`,`                - NET_BIND_SERVICE`,`              drop:`,`                - ALL`,`            readOnlyRootFilesystem: true`,`          livenessProbe:`,O({path:`/health`,port:8080,delaySeconds:60,periodSeconds:10}),`          readinessProbe:`,O({path:`/ready`,port:8181,delaySeconds:0,periodSeconds:2})]),`      dnsPolicy: Default`,E])}function O({path:e,port:t,delaySeconds:n,periodSeconds:r}){return`            httpGet:
+              path: ${e}
+              port: ${t}
+              scheme: HTTP
+            initialDelaySeconds: ${n}
+            periodSeconds: ${r}
+            timeoutSeconds: 1
+            successThreshold: 1
+            failureThreshold: 3`}var k=`controlPlane.coredns.service`,A=`  ports:
+    - name: dns
+      port: 53
+      targetPort: 1053
+      protocol: UDP
+    - name: dns-tcp
+      port: 53
+      targetPort: 1053
+      protocol: TCP
+    - name: metrics
+      port: 9153
+      protocol: TCP`;function j(e,{label:n,hasOwnPods:r}){let a=t=>e.getValue(`${k}.${t}`),o=r&&!t.en(a(`spec.selector`)),s=!t.en(a(`spec.ports`));return g([`apiVersion: v1`,`kind: Service`,`metadata:`,`  name: kube-dns`,`  namespace: kube-system`,`  annotations:`,`    prometheus.io/port: "9153"`,`    prometheus.io/scrape: "true"`,S(a(`annotations`),{indent:4}),`  labels:`,`    k8s-app: ${n}`,`    kubernetes.io/cluster-service: "true"`,`    kubernetes.io/name: "CoreDNS"`,S(a(`labels`),{indent:4}),`spec:`,p(2,i.u(a(`spec`))),o?`  selector:
+    k8s-app: ${n}`:null,s?A:null])}function M(e){return r=>!P(r)||!r.versionSpecific.deploysControlPlanePods(r)?[]:[{apiVersion:`v1`,kind:`ConfigMap`,metadata:{name:N(r),namespace:n.z(r.release.namespace),...n.L(`annotations`,r.getValue(`controlPlane.advanced.globalMetadata.annotations`))},data:function(e,n){let r=e.getValue(`controlPlane.coredns.overwriteManifests`);return t.en(r)?d({[v]:p(2,t.sn(r))}):m(e)?d({Corefile:h(e,n.formatExtraDnsZones),[v]:p(2,`apiVersion: v1
 kind: ConfigMap
 metadata:
   name: coredns
@@ -195,6 +93,14 @@ metadata:
 data:
   NodeHosts: ""
 ---
-${A(e,{label:n.k8sAppLabel,hasOwnPods:!1})}`)}):d({[m]:p(2,[j,M,N,P(e,n),D(e,n),A(e,{label:n.k8sAppLabel,hasOwnPods:!0})].join(`
+${j(e,{label:n.k8sAppLabel,hasOwnPods:!1})}`)}):d({[v]:p(2,[y,b,x,`apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: coredns
+  namespace: kube-system
+data:
+${p(2,`Corefile: |-
+${h(e,n.formatExtraDnsZones)}`)}
+  NodeHosts: ""`,D(e,n),j(e,{label:n.k8sAppLabel,hasOwnPods:!0})].join(`
 ---
-`))})}(r,e)}]}function I(e){return`vc-coredns-${e.release.name}`}function L(e){return t.en(e.getValue(`controlPlane.coredns.enabled`))}var R=e.r({chart:()=>q}),z=s.t.versionSpecific,B=n.G(`controlPlane.advanced.virtualScheduler.enabled`),V=n.G(`experimental.multiNamespaceMode.enabled`),H=o.r(z.roleRules,{leases:n.S(n.H,n.x(`coordination.k8s.io`,[`leases`],n.C.all))}),U=o.r(z.clusterRoleRules,{schedulerStorage:n.S(B,n.x(`storage.k8s.io`,[`storageclasses`,`csinodes`,`csidrivers`,`csistoragecapacities`],n.C.getWatchList)),namespaces:n.S(V,n.x(``,[`namespaces`,`serviceaccounts`],[`create`,`delete`,...n.C.patchAndUpdate,...n.C.getWatchList]))}),W=o.r(z.conditionsNeedingClusterRole,{k8sDistroScheduler:null,hybridScheduling:null,multiNamespaceMode:{after:`nodeMetrics`,add:V},namespaces:null}),G={apiserver:{path:`/metrics`,isServed:n.B},"controller-manager":{path:`/controller-manager/metrics`,isServed:a.o},scheduler:{path:`/scheduler/metrics`,isServed:n.U(a.o,B)}},K={livenessProbe:{failureThreshold:60,initialDelaySeconds:60,periodSeconds:2},readinessProbe:{failureThreshold:60,periodSeconds:2},startupProbe:{failureThreshold:300,periodSeconds:6}},q=r.M(s.t,{templates:{"coredns-configmap.yaml":F({k8sAppLabel:`vcluster-kube-dns`,schedulingKeys:[`affinity`,`tolerations`,`topologySpreadConstraints`],formatExtraDnsZones:function(e){let n=e.getValue(`networking.advanced.clusterDomain`);return t.en(n)&&n!==`cluster.local`?` ${t.sn(n)}`:``}})},versionSpecific:{roleRules:H,clusterRoleRules:U,conditionsNeedingClusterRole:W,spansNamespaces:V,metricsEndpoints:G,buildExtraServicePorts:n.o,chooseDistro:e=>a.r(e,[a.a,a.i,n.M]),formatKubernetesImageTag:function(e){let n=e.getValue(`controlPlane.distro.k8s.version`),r=t.en(n)?n:e.getValue(`controlPlane.distro.k8s.image.tag`);return t.sn(r)},buildProbeTimings:function(e,t){let r=K[t];return n.N(e,`probes-without-timeout`)?{...r}:{...r,timeoutSeconds:3}},podFieldVariables:{POD_NAME:`metadata.name`,POD_IP:`status.podIP`,NODE_NAME:`spec.nodeName`},configFolder:`/var/vcluster`,buildBaseVolumes:e=>[...n.F(e),...L(e)?[{name:`coredns`,configMap:{name:I(e)}}]:[]],buildBaseVolumeMounts:e=>[...n.P(e),...function(e){return L(e)?[{name:`coredns`,mountPath:`/manifests/coredns`,readOnly:!0}]:[]}(e)]}});Object.defineProperty(exports,"n",{enumerable:!0,get:function(){return R}}),Object.defineProperty(exports,"r",{enumerable:!0,get:function(){return F}}),Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return q}});
+`))})}(r,e)}]}function N(e){return`vc-coredns-${e.release.name}`}function P(e){return t.en(e.getValue(`controlPlane.coredns.enabled`))}var F=e.r({chart:()=>W}),I=s.t.versionSpecific,L=n.G(`controlPlane.advanced.virtualScheduler.enabled`),R=n.G(`experimental.multiNamespaceMode.enabled`),z=o.r(I.roleRules,{leases:n.S(n.H,n.x(`coordination.k8s.io`,[`leases`],n.C.all))}),B=o.r(I.clusterRoleRules,{schedulerStorage:n.S(L,n.x(`storage.k8s.io`,[`storageclasses`,`csinodes`,`csidrivers`,`csistoragecapacities`],n.C.getWatchList)),namespaces:n.S(R,n.x(``,[`namespaces`,`serviceaccounts`],[`create`,`delete`,...n.C.patchAndUpdate,...n.C.getWatchList]))}),V=o.r(I.conditionsNeedingClusterRole,{k8sDistroScheduler:null,hybridScheduling:null,multiNamespaceMode:{after:`nodeMetrics`,add:R},namespaces:null}),H={apiserver:{path:`/metrics`,isServed:n.B},"controller-manager":{path:`/controller-manager/metrics`,isServed:a.o},scheduler:{path:`/scheduler/metrics`,isServed:n.U(a.o,L)}},U={livenessProbe:{failureThreshold:60,initialDelaySeconds:60,periodSeconds:2},readinessProbe:{failureThreshold:60,periodSeconds:2},startupProbe:{failureThreshold:300,periodSeconds:6}},W=r.M(s.t,{templates:{"coredns-configmap.yaml":M({k8sAppLabel:`vcluster-kube-dns`,schedulingKeys:[`affinity`,`tolerations`,`topologySpreadConstraints`],formatExtraDnsZones:function(e){let n=e.getValue(`networking.advanced.clusterDomain`);return t.en(n)&&n!==`cluster.local`?` ${t.sn(n)}`:``}})},versionSpecific:{roleRules:z,clusterRoleRules:B,conditionsNeedingClusterRole:V,spansNamespaces:R,metricsEndpoints:H,buildExtraServicePorts:n.o,chooseDistro:e=>a.r(e,[a.a,a.i,n.M]),formatKubernetesImageTag:function(e){let n=e.getValue(`controlPlane.distro.k8s.version`),r=t.en(n)?n:e.getValue(`controlPlane.distro.k8s.image.tag`);return t.sn(r)},buildProbeTimings:function(e,t){let r=U[t];return n.N(e,`probes-without-timeout`)?{...r}:{...r,timeoutSeconds:3}},podFieldVariables:{POD_NAME:`metadata.name`,POD_IP:`status.podIP`,NODE_NAME:`spec.nodeName`},configFolder:`/var/vcluster`,buildBaseVolumes:e=>[...n.F(e),...P(e)?[{name:`coredns`,configMap:{name:N(e)}}]:[]],buildBaseVolumeMounts:e=>[...n.P(e),...function(e){return P(e)?[{name:`coredns`,mountPath:`/manifests/coredns`,readOnly:!0}]:[]}(e)]}});Object.defineProperty(exports,"n",{enumerable:!0,get:function(){return F}}),Object.defineProperty(exports,"r",{enumerable:!0,get:function(){return M}}),Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return W}});
