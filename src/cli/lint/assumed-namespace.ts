@@ -18,7 +18,7 @@ const namespacePlaceholder = 'NAMESPACE'
 
 /**
  * Renders the chart and runs the rules. If the namespace is only assumed, the results change in three ways:
- * - Findings that may be caused by a wrong assumption are dropped.
+ * - Findings that may be caused by the assumption are dropped, but only if the user gave the release name.
  * - Messages and commands say NAMESPACE instead of the assumed namespace.
  * - Fixes that would write the assumed namespace are left out.
  */
@@ -29,21 +29,22 @@ export function runRulesHidingAssumedNamespace(
   assumedParts: AssumedReleaseParts,
 ): RuleResults {
   const results = derive(config, chart, options)
-  const isNamespaceKnown = assumedParts === null
-  if (isNamespaceKnown) return results
+  const isNothingAssumed = assumedParts === null
+  if (isNothingAssumed) return results
   const { namespace } = config.release
   // If the user's own values contain the namespace, hiding it would also garble the messages that quote those
   // values.
   const isMentionedInValues = JSON.stringify(config.overrides).includes(namespace)
   if (isMentionedInValues) return results
 
-  // To recognise a false finding, we guess the real namespace from the values. For the release `shop`, the
-  // host name `shop.team-a` suggests the namespace `team-a`. That guess needs the real name of the release.
-  const isReleaseNameKnown = assumedParts === 'namespace'
+  const isOnlyNamespaceAssumed = assumedParts === 'namespace'
   let { findings } = results
-  if (isReleaseNameKnown) {
-    // The user did not choose the assumed namespace, so findings about its name do not concern them.
+  if (isOnlyNamespaceAssumed) {
+    // The user did not choose the assumed namespace, so drop findings such as "the namespace is too long".
     findings = findings.filter(({ configField }) => configField !== 'release.namespace')
+    // Also drop the findings that may be false in the real namespace. The next call guesses that namespace
+    // from the values, with the help of the real release name. For example, with the release `shop`, the host
+    // name `shop.team-a` suggests the namespace `team-a`.
     findings = dropNamespaceDependentFindings(findings, config, chart, options)
   }
   return {

@@ -160,9 +160,13 @@ export const defineOutputOption = <const Formats extends readonly [string, ...st
  */
 export const describeUnknownFormat = (text: string): string => `unknown output format "${text}"`
 
-/** `--batch`. It cannot be combined with other arguments, and the error message gives the reason below. */
+/**
+ * `--batch`, which reads one request from each line of the input. Each request contains its own options, so
+ * the command line must have no other option.
+ */
 export const batchOption = {
   type: 'flag',
   help: 'one JSON object per line in, one per line out, in order',
+  // Completes the error message: "--batch takes no other option; each line has its own".
   whyNoOtherArguments: 'each line has its own',
 } as const satisfies OptionTable[string]

@@ -3,12 +3,21 @@ import type { Symptom } from './symptom.ts'
 import { applyValuesCommandMarker } from './commands.ts'
 
 // The known messages that appear when the host cluster rejects an object or a change as invalid, each with
-// its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
-// cluster, `$STS` and `$PVC` by the affected StatefulSet and volume claim, and `$SIZE` by the size in the
-// values. The user fills in JOB.
+// its possible causes and their repair.
 //
-// `rankedAs` decides which symptom is taken as the cause if symptoms from other files match too. A cause
-// without `appliesToComponents` applies to all objects that belong to a virtual cluster.
+// Real values replace these placeholders:
+// - `$VC` and `$NS`: the name and namespace of the virtual cluster.
+// - `$STS` and `$PVC`: the affected StatefulSet and volume claim.
+// - `$SIZE`: the volume size in the values.
+//
+// These fields steer the diagnosis:
+// - `rankedAs` decides which symptom comes first if symptoms from other files match too.
+// - `onlyFromSources` lists programs, such as Helm. The message counts only if one of them printed it.
+// - `supportingPatterns` and `supportingConditions` are evidence for a cause. A match makes the cause more
+//   likely. With `supportingPatternStrength: 'strong'`, a matching pattern counts for more than usual.
+// - `needsEvidenceToPickCause` marks a message that can also have causes which are not listed. A listed cause
+//   is then named only if there is evidence for it.
+// - `appliesToComponents` limits a cause to some parts of a virtual cluster, such as the user's workloads.
 
 const maxIpAddressLength = 45
 
@@ -25,11 +34,11 @@ const immutableClusterIpPattern = new RegExp(
 )
 
 /**
- * Source: the code of Kubernetes.
+ * Based on the code of Kubernetes.
  * @checked 2026-12-23
  */
 export const invalidObjectSymptoms: readonly Symptom[] = [
-  // Source: Kubernetes pkg/apis/apps/validation.
+  // See Kubernetes pkg/apis/apps/validation.
   {
     id: 'statefulset-immutable',
     rankedAs: 'rejected-object',
@@ -108,7 +117,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/apis/core/validation.
+  // See Kubernetes pkg/apis/core/validation.
   {
     id: 'claim-immutable',
     rankedAs: 'rejected-object',
@@ -137,7 +146,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/registry/core/service.
+  // See Kubernetes pkg/registry/core/service.
   {
     id: 'nodeport-taken',
     rankedAs: 'rejected-object',
@@ -170,7 +179,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: plugin/pkg/admission/storage.
+  // See Kubernetes plugin/pkg/admission/storage.
   {
     id: 'claim-not-resizable',
     rankedAs: 'rejected-object',
@@ -193,7 +202,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/apis/core/validation.
+  // See Kubernetes pkg/apis/core/validation.
   {
     id: 'claim-smaller',
     rankedAs: 'rejected-object',
@@ -210,7 +219,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/apis/core/validation.
+  // See Kubernetes pkg/apis/core/validation.
   {
     id: 'duplicate-volume',
     rankedAs: 'rejected-object',
@@ -245,7 +254,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: vcluster issue 553.
+  // See vcluster issue 553.
   {
     id: 'field-immutable',
     rankedAs: 'rejected-object',
@@ -278,13 +287,14 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Delete the finished Job, and upgrade again.',
+            // JOB is printed as it is. The user replaces it with the name of the Job.
             commands: ['kubectl delete job/JOB --namespace=$NS'],
           },
         ],
       },
     ],
   },
-  // Source: apimachinery resource.
+  // See the package `resource` of apimachinery.
   {
     id: 'invalid-quantity',
     rankedAs: 'rejected-object',
@@ -312,7 +322,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: the code of the API server.
+  // See the code of the API server.
   {
     id: 'label-not-text',
     rankedAs: 'rejected-object',
@@ -331,7 +341,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: apimachinery validation.
+  // See the package `validation` of apimachinery.
   {
     id: 'name-too-long',
     rankedAs: 'rejected-object',
@@ -353,7 +363,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/registry/core/service.
+  // See Kubernetes pkg/registry/core/service.
   {
     id: 'nodeport-range',
     rankedAs: 'rejected-object',
@@ -376,7 +386,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/apis/core/validation.
+  // See Kubernetes pkg/apis/core/validation.
   {
     id: 'request-over-limit',
     rankedAs: 'rejected-object',
@@ -404,7 +414,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/apis/core/validation.
+  // See Kubernetes pkg/apis/core/validation.
   {
     id: 'service-address-fixed',
     rankedAs: 'rejected-object',

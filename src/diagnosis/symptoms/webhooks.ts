@@ -4,10 +4,10 @@ import type { Symptom } from './symptom.ts'
 // The known messages that appear when a webhook or policy rejects or changes an object, each with its
 // possible causes and their repair. `$NS` is replaced by the namespace of the virtual cluster.
 //
-// If several symptoms match, `rankedAs` decides which comes first. A fault that occurs earlier in the start
-// of a virtual cluster ranks higher, and vague messages rank last.
-//
-// A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
+// - `rankedAs` decides which symptom comes first if several match. A fault that occurs earlier in the start
+//   of a virtual cluster ranks higher.
+// - `alsoOccursWithoutVcluster` means that the message alone does not prove that vCluster is involved.
+// - `supportingPatterns` are not required to match. A match only makes the cause more likely.
 
 /**
  * Matches `admission webhook "validate.kyverno.svc" denied the request`, except for the webhook that enforces
@@ -71,6 +71,8 @@ export const webhookSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The object breaks a rule of a validating admission policy',
+        // Without the next line, this cause would be ruled out for an object that is known not to belong to a
+        // virtual cluster.
         appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl get validatingadmissionpolicies,validatingadmissionpolicybindings',
         outputIfConfirmed: 'The list contains the policy in the message.',

@@ -5,8 +5,9 @@ import { getDottedValue } from './conditions.ts'
 import type { QuestionEntry, ConfigCondition, Lens } from './step.ts'
 import { defineSpreadQuestion } from '../steps/scheduling/topology-spread.ts'
 
-// Paths, questions and texts that several wizard steps share for the components that have their own pods: the
-// control plane, etcd and CoreDNS.
+// What several wizard steps share about the components that have their own pods: the control plane, etcd and
+// CoreDNS. This file covers their replicas, their spread across nodes, and the data volume of the control
+// plane.
 
 /** Components with their own pods. */
 export type PodComponentId = 'controlPlane' | 'etcd' | 'coredns'
@@ -20,7 +21,8 @@ export const podComponentPaths: Readonly<Record<PodComponentId, string>> = {
 
 /**
  * The questions that keep the pods of each component on different nodes. `appLabel` is the value of the label
- * `app` that selects the pods.
+ * `app` that selects the pods. It is null for CoreDNS, because the pods of CoreDNS are selected by the label
+ * `k8s-app` instead.
  */
 export const nodeSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
   controlPlane: defineAntiAffinityQuestion({
@@ -37,7 +39,7 @@ export const nodeSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>
   }),
   coredns: defineSpreadQuestion({
     questionId: 'nodes-coredns',
-    appLabel: null, // The pods of CoreDNS are selected by other labels.
+    appLabel: null,
     constraintsPath: `${podComponentPaths.coredns}.topologySpreadConstraints`,
     spreadAcross: 'nodes',
     help: 'With one node, the second pod stays Pending.',
@@ -70,8 +72,8 @@ export function describeNodeSpread(effectiveValues: JsonObject, component: 'cont
 const isDataVolume = (volume: Json): boolean => asMap(volume)['name'] === 'data'
 
 /**
- * Lets a text field edit one part of the control plane's list of volumes: the name of an existing volume
- * claim for its data.
+ * Lets a text field edit the name of an existing PersistentVolumeClaim that holds the data of the control
+ * plane. The name is stored in a list of volumes, in the volume called `data`.
  */
 export const existingClaimLens: Lens = {
   partName: 'claim',
@@ -83,7 +85,8 @@ export const existingClaimLens: Lens = {
   },
   write: (volumes, name) => {
     const otherVolumes = asList(volumes).filter((volume) => !isDataVolume(volume))
-    // If `claimName` is missing, the page asks the user to fill it in.
+    // While the text field is empty, `name` is undefined. The volume is then written without `claimName`, and
+    // the page reports that value as missing.
     return [
       { name: 'data', persistentVolumeClaim: name === undefined ? {} : { claimName: name } },
       ...otherVolumes,
@@ -91,6 +94,8 @@ export const existingClaimLens: Lens = {
   },
 }
 
-/** Holds if the control-plane pods claim volumes for their data. */
+/**
+ * Holds if Kubernetes creates a new PersistentVolumeClaim for each control-plane pod, from a claim template.
+ */
 export const claimsDataVolumes: ConfigCondition = ({ chart }, { effectiveValues }) =>
   deriveTopology(effectiveValues, chart).dataVolumeKind === 'claim'

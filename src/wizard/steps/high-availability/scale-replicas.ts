@@ -64,15 +64,17 @@ function countControlPlaneReplicas(state: FormState, toleratedFailures: number):
   const minReplicas = toleratedFailures + 1
   if (toleratedFailures !== 1) return minReplicas
 
-  // The user has chosen one failure. 2 pods are enough for that, but we prefer the 3 pods of the preset.
+  // The user has chosen to survive one failure. 2 pods are enough for that, but we prefer the 3 pods of the
+  // preset, as long as the form still shows the user's choice.
   //
-  // There is one exception. The form does not store the user's choice. It shows how many failures the weakest
-  // component survives. If the control plane is the only component, 3 pods would make the form show two
-  // failures, although the user has chosen one.
-  return isControlPlaneOnlyComponentOnHost(state) ? minReplicas : presetControlPlaneReplicas
+  // The form does not store that choice. It shows how many failures the weakest component on the host cluster
+  // survives:
+  // - If the control plane is alone there, 3 pods would make the form show two failures. So we use 2 pods.
+  // - If etcd or CoreDNS is there too, that component survives only one failure. So we can use 3 pods.
+  return isControlPlaneAloneOnHost(state) ? minReplicas : presetControlPlaneReplicas
 }
 
-function isControlPlaneOnlyComponentOnHost({ config, view }: FormState): boolean {
+function isControlPlaneAloneOnHost({ config, view }: FormState): boolean {
   // With private nodes, CoreDNS runs on those nodes, and not on the host cluster.
   const usesPrivateNodes = getDottedValue(view.effectiveValues, 'privateNodes.enabled') === true
   const hasDnsPodsOnHost = hasDnsPods(config, view) && !usesPrivateNodes
@@ -97,6 +99,7 @@ function scaleToOnePod(config: Config, size: ComponentSize, environment: ActionE
 const requiredSpreadAnswer = 'always'
 const preferredSpreadAnswer = 'if-possible'
 
+/** Answers the component's question with "always", so that its pods must run on different nodes. */
 function requireDifferentNodes(
   config: Config,
   component: PodComponentId,
@@ -109,18 +112,22 @@ function requireDifferentNodes(
 }
 
 function scaleToSeveralPods(config: Config, size: ComponentSize, environment: ActionEnvironment): Config {
-  const overrides = addPresetIfNeeded(config, size.component, environment)
+  const overrides = prepareOverridesForSeveralPods(config, size.component, environment)
   const scaledConfig = setReplicaCount(applyPatch(config, { overrides }), size, environment)
-  // The preset requires different nodes. But the user's own scheduling settings win against the preset, so
-  // the requirement may still be missing.
+  // The preset normally requires different nodes. But if the user has written their own scheduling settings,
+  // those were kept instead of the preset's. The requirement is then still missing.
   return requireDifferentNodes(scaledConfig, size.component, environment)
 }
 
 /**
- * Returns the overrides with the preset's settings for a component. A component that already has several
- * pods, and requires different nodes for them, does not need the preset.
+ * Returns the overrides with the settings that a component needs for several pods, except for the replica
+ * count. The result depends on the component's current pods:
+ * - Several pods that require different nodes: nothing changes.
+ * - Several pods that only prefer different nodes: the preference becomes a requirement, and the preset's
+ *   settings are added.
+ * - Otherwise, the preset's settings are added.
  */
-function addPresetIfNeeded(
+function prepareOverridesForSeveralPods(
   config: Config,
   component: PodComponentId,
   environment: ActionEnvironment,
@@ -130,8 +137,8 @@ function addPresetIfNeeded(
   const spreadAnswer = hasSeveralPods ? nodeSpreadQuestions[component].read(state) : null
   if (spreadAnswer === requiredSpreadAnswer) return config.overrides
 
-  // The pods may merely prefer different nodes. Adding the preset would then leave that preference beside the
-  // preset's requirement. So the preference is turned into a requirement first.
+  // The preference must be converted before the preset is added. Otherwise, the overrides would contain both
+  // the old preference and the preset's requirement.
   const prefersDifferentNodes = spreadAnswer === preferredSpreadAnswer
   const { overrides } = prefersDifferentNodes ? requireDifferentNodes(config, component, environment) : config
   return withPresetValues(overrides, component, state)

@@ -24,6 +24,8 @@ import { toShortText } from '../../engine/wording.ts'
 // At startup, the control plane applies the "init manifests" of the values in the virtual cluster, and then
 // installs the charts that the values list. These rules check that the namespaces and
 // CustomResourceDefinitions that the manifests need exist by then.
+//
+// A "placeholder" is text such as `${TEAM}`, which another tool fills in before the values are used.
 
 /** These settings start other programs or closed-source code, which may create namespaces and definitions. */
 const addOnPaths = [
@@ -88,7 +90,7 @@ export const initManifestDependencyRules: readonly Rule[] = [
     why: 'A kind that a chart defines is still unknown in a new virtual cluster. The manifests fail and the charts are never installed; from 0.22, the control plane exits.',
     docs: [startupSource, 'loft-sh/vcluster issue 834'],
     check({ values }) {
-      // Without charts, the next rule reports an undefined kind.
+      // Without charts, the rule `manifest-kind-undefined` reports the object instead.
       if (!hasInitCharts(values)) return []
       const object = findInitObjectWithUndefinedKind(values)
       if (!object) return []
@@ -127,7 +129,7 @@ export const initManifestDependencyRules: readonly Rule[] = [
     why: 'A virtual cluster does not have the custom resources of its host cluster. On an unknown kind, the control plane exits; before 0.22, it retries forever.',
     docs: [startupSource],
     check({ values }) {
-      // With charts, the previous rule reports an undefined kind.
+      // With charts, the rule `manifests-before-charts` reports the object instead.
       if (hasInitCharts(values)) return []
       const object = findInitObjectWithUndefinedKind(values)
       if (!object) return []
@@ -183,6 +185,8 @@ export const initManifestDependencyRules: readonly Rule[] = [
     docs: [startupSource, 'loft-sh/vcluster pkg/util/applier/direct.go@v0.36.1'],
     check({ values }) {
       const [objectBeforeItsNamespace] = findObjectsLackingNamespace(values).whoseNamespaceComesLater
+      // A custom resource fails once even if its definition stands earlier in the manifests, because all
+      // kinds are looked up before any object is created.
       const object = objectBeforeItsNamespace ?? findInitObjectWithOwnDefinition(values)
       if (!object) return []
       const message = t`A new control plane usually exits once, because the namespace or definition for the ${toShortText(object.kind)} at line ${object.line} of this text does not exist yet.`
@@ -238,7 +242,7 @@ function findObjectsLackingNamespace(values: JsonObject) {
   for (const object of listInitObjects(values)) {
     if (object.kind === 'Namespace') {
       existingNamespaces.add(object.name)
-    } else if (hasKnownNamespace(object) && !existingNamespaces.has(object.namespace)) {
+    } else if (isNamespacedWithValidNamespace(object) && !existingNamespaces.has(object.namespace)) {
       objectsLackingNamespace.push(object)
     }
   }
@@ -253,7 +257,7 @@ function findObjectsLackingNamespace(values: JsonObject) {
   }
 }
 
-function hasKnownNamespace(object: InitObject): boolean {
+function isNamespacedWithValidNamespace(object: InitObject): boolean {
   const isNamespaced = namespacedKinds.has(object.kind) && isInKubernetesApiGroup(object)
   // An empty namespace and a placeholder are not valid DNS labels.
   return isNamespaced && parseDnsLabel(object.namespace).ok
@@ -262,14 +266,14 @@ function hasKnownNamespace(object: InitObject): boolean {
 /** A missing namespace or definition is an error, unless something that we cannot see may create it. */
 function getMissingDependencySeverity(context: RuleContext): 'error' | 'warning' {
   const mayExist =
-    mayOthersCreateObjects(context) ||
+    mayOtherProgramsCreateObjects(context) ||
     mayPlaceholderEnableAddOn(context) ||
     mayManifestsHideObjects(context.values)
   return mayExist ? 'warning' : 'error'
 }
 
 /** Checks whether anything besides the init manifests may create objects in the virtual cluster. */
-function mayOthersCreateObjects(context: RuleContext): boolean {
+function mayOtherProgramsCreateObjects(context: RuleContext): boolean {
   const { values, overrides, chartMinor } = context
   const isAlreadyRunning = context.runningCluster !== null
   if (isAlreadyRunning || context.hasVclusterPlatform === true || hasInitCharts(values)) return true
@@ -297,6 +301,8 @@ function mayManifestsHideObjects(values: JsonObject): boolean {
   return listInitObjects(values).some(({ kind, name, mayBeChangedByTemplate }) => {
     if (mayBeChangedByTemplate) return true
     const isDependency = kind === 'Namespace' || kind === 'CustomResourceDefinition'
+    // Before the manifests were parsed, each placeholder was replaced by a fixed word, the "mask". So a name
+    // with that word could turn out to be any name.
     return isDependency && containsMaskedPlaceholder(name)
   })
 }
