@@ -38,6 +38,9 @@ import { getInputName } from '../read-input.ts'
 // - `runningSide` is read from the files of `--from`.
 // - `newSideAsWritten` is read from the files of `--to`.
 // - `newSideWithSetFlags` is the new side with the `--set` flags of `plan` applied.
+//
+// The `file` of a side is not a file name. It is the text of the installer's file, such as a HelmRelease, and
+// null for a plain values file.
 
 /**
  * The result for a change that upgrades the release, as opposed to replacing it with another release. It
@@ -48,12 +51,12 @@ export interface ChangeDetails extends PlannedChange {
   readonly rows: readonly ChangedValueRow[]
   /** How long the new chart version gets fixes. */
   readonly newChartSupport: LoadedChange['newChartSupport']
-  /** Which of the running release's version, name and namespace neither the files nor the options give. */
+  /** Lists the facts about the running release that we had to assume: its version, name or namespace. */
   readonly assumed: LoadedChange['assumed']
   /** The chart versions that comments at the top of the files state. */
   readonly versionsFromComments: LoadedChange['versionsFromComments']
   readonly warnings: readonly PlanReportWarning[]
-  /** The file before and after the change; null unless both sides have a file, of the same kind. */
+  /** The installer's file before and after the change. Null unless both sides have the same kind of file. */
   readonly file: ChangedFile | null
   readonly isHarmfulOrRejected: boolean
 }
@@ -70,6 +73,10 @@ interface PlannedUpgrade extends RenderedNewValues {
   readonly installerReport: InstallerReport
 }
 
+/**
+ * Returns everything that the report of `plan` shows. It plans the steps of the upgrade, and then adds the
+ * effects, the changed values and the changed file.
+ */
 export async function evaluateChange(change: LoadedChange): Promise<ChangeDetails> {
   const { runningRelease } = change
   const upgrade = await planUpgrade(change)
@@ -104,6 +111,7 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedUpgrade>
   const { newRelease, requiredMigrations } = renderNewValues(change, newValues)
   // The new files can do harm even if the chart and the values are fine. They may lack the Namespace, so that
   // Flux deletes it. Or they may change a field of the installer in a harmful way.
+  // With any such harm, the plan explains the harm instead of giving commands.
   const harmfulFileEffects = [
     ...listNamespaceLossEffects(change),
     ...listInstallerFieldEffects(installerReport).filter(({ severity }) => severity === 'error'),
@@ -173,9 +181,9 @@ function createLintEnvironmentGetter(
 ): (release: RenderedRelease) => DeriveOptions {
   const { runningSide, newSideAsWritten, newSideWithSetFlags, team } = change
   const runningTeamPolicy = buildTeamPolicyForRelease(runningSide, { files: runningSide.sources, team })
-  // A comment at a setting accepts a finding about the value in the file, but not about a value from a
-  // `--set` flag. So we ask the side with the flags where each value is set, and read the comments from the
-  // files as written.
+  // Suppose that a comment in the file accepts a finding about `replicas: 2`. If a `--set` flag replaces that
+  // value, the comment must no longer count. So the policy needs two inputs: the side with the flags tells
+  // which values a flag has set, and the files as written provide the comments.
   const newTeamPolicy = buildTeamPolicyForRelease(newSideWithSetFlags, {
     files: newSideAsWritten.sources,
     team,
@@ -188,6 +196,10 @@ function createLintEnvironmentGetter(
   }
 }
 
+/**
+ * Lists the effects for the report. A lost Namespace appears twice in the report: as a step of the plan, and
+ * here as an effect.
+ */
 function listAllEffects(change: LoadedChange, { plan, newRelease }: PlannedUpgrade): readonly ChangeEffect[] {
   const { runningRelease } = change
   // The first path of a finding is its most relevant one.
@@ -218,7 +230,6 @@ function hasHarmOrRejection(
 
 /** Returns the text of the installer's file, such as a HelmRelease, before and after the change. */
 function findChangedFile({ options, runningSide, newSideAsWritten }: LoadedChange): ChangedFile | null {
-  // `file` is the text of the installer's file, not its name. It is null for a plain values file.
   const before = runningSide.file
   const after = newSideAsWritten.file
   if (before === null || after === null) return null

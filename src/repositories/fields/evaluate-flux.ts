@@ -28,6 +28,9 @@ import {
 // when the chart is renamed. A change has two sides, `before` and `after`. The `definition` of each side
 // holds its Flux objects, with the HelmRelease first.
 //
+// The user may give a plain values file for one side, instead of Flux objects. That side then borrows the
+// `definition` of the other side, so both sides share the very same object.
+//
 // Sources: fluxcd/helm-controller 1.6, internal/action/verify.go and upgrade.go, and
 // internal/reconcile/atomic_release.go; kustomize-controller 1.9.
 
@@ -69,10 +72,11 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
   if (!oldField || !newField) return null
 
   const oldAddress = oldField.chartAddress
-  // Without the new Flux objects, we do not see the new address. But no supported chart has a name like
-  // `vcluster-k8s`, so the user will have to drop that suffix in order to upgrade.
-  const mustInferNewAddress = hasFluxObjectsForOneSideOnly(comparison) && triggersHelmUpgrade(comparison)
-  const newAddress = mustInferNewAddress ? dropDistroSuffix(oldAddress) : newField.chartAddress
+  // If both sides share one definition, the new address is just a copy of the old one. But an upgrade cannot
+  // keep an address like `loft/vcluster-k8s`, because that chart no longer exists in supported versions. So
+  // we assume that the user will switch to `loft/vcluster`.
+  const mustGuessNewAddress = doSidesShareDefinition(comparison) && triggersHelmUpgrade(comparison)
+  const newAddress = mustGuessNewAddress ? dropDistroSuffix(oldAddress) : newField.chartAddress
 
   if (!doesChartNameChange(oldAddress, newAddress)) return null
   const verdict = judgeNewChartName(oldAddress, newAddress, after.definition)
@@ -86,11 +90,7 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
   })
 }
 
-/**
- * The user may give a plain values file for one side, instead of Flux objects. That side then borrows the
- * `definition` of the other side, so both sides have the very same object.
- */
-function hasFluxObjectsForOneSideOnly({ before, after }: InstallerComparison): boolean {
+function doSidesShareDefinition({ before, after }: InstallerComparison): boolean {
   return before.definition === after.definition
 }
 
@@ -233,7 +233,8 @@ function preservesValues({ tool, objects }: InstallerWithObjects): boolean {
  * merged over the old ones.
  */
 export function mergeValuesThatFluxPreserves(before: InstallerInput, after: InstallerInput): JsonObject {
-  // Other files also call this function with a side that has not borrowed a definition yet.
+  // Unlike the functions above, this one gets the sides before any borrowing. So `definition` is null for a
+  // side that has only a plain values file.
   const definition = after.definition ?? before.definition
   return definition && preservesValues(definition) ? mergeValues(before.values, after.values) : after.values
 }

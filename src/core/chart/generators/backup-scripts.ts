@@ -6,8 +6,11 @@
 //   KEEP      the number of backups to keep
 //   BUCKET    the destination in S3, such as `s3://backups/etcd`
 //
-// The scripts go into values, so they contain no `${`, `%{` or `$$`: Flux's postBuild and Terraform's
-// templatefile replace those. Both leave `$NAME` and `$(command)` as they are.
+// The scripts become part of the Helm values, and the chart renders them as a template. So Helm fills in
+// `{{ .Release.Namespace }}`.
+//
+// The scripts must not contain `${`, `%{` or `$$`, because Flux's postBuild and Terraform's templatefile
+// would replace those. Both tools leave `$NAME` and `$(command)` as they are.
 
 // The last 32 bytes of a snapshot are the SHA-256 checksum of the bytes before them.
 const readStoredChecksum = 'tail -c 32 snapshot'
@@ -77,19 +80,24 @@ const noHeadRequestFlags = '--no-check-dest --s3-no-head'
 /** An upload in several parts would need the right to decrypt the parts. */
 const singlePartFlags = '--s3-upload-cutoff=5Gi --multi-thread-streams=0'
 
-/** Without the right to read, `rclone cat` succeeds but prints nothing. So an empty copy is a failure too. */
-const tryDownloadAndTestFailure = '! rclone cat "$folder/$new" > copy || test ! -s copy'
+/**
+ * A condition for a shell `if`. It downloads the new backup to the file `copy`, and is true if the download
+ * fails. An empty copy counts as a failure too: without the right to read, `rclone cat` succeeds but prints
+ * nothing.
+ */
+const downloadFailsCondition = '! rclone cat "$folder/$new" > copy || test ! -s copy'
 /** Prints a line such as `team-a-20261231-030000.db;4096` for each backup. */
 const listNamesAndSizes = 'rclone lsf "$folder/" --format=ps'
 const expectedNameAndSize = '$new;$(stat -c %s snapshot)'
-const exitWithoutDeletingOldBackups = 'warn "could not be read back"; echo "Backup: $new"; exit'
+const warnAndExitSuccessfully = 'warn "could not be read back"; echo "Backup: $new"; exit'
 
 /** Downloads the new backup, and compares that copy with the snapshot. */
 const verifyUploadScript = joinLines(
-  `if ${tryDownloadAndTestFailure}; then`,
-  // Without a copy, we can only compare the size. If the size is right, the job succeeds with a warning.
+  `if ${downloadFailsCondition}; then`,
+  // Without a copy, we can only compare the size. If the size is right, the job succeeds with a warning. It
+  // ends early, so that no old backup is deleted in favour of an unverified one.
   `  ${listNamesAndSizes} | grep -qx "${expectedNameAndSize}" || { ${reportMismatch}; exit 1; }`,
-  `  ${exitWithoutDeletingOldBackups}`,
+  `  ${warnAndExitSuccessfully}`,
   'fi',
   `cmp snapshot copy || { ${reportMismatch}; rclone deletefile "$folder/$new"; exit 1; }`,
 )

@@ -10,18 +10,26 @@ import {
 } from './templates/component-containers.ts'
 import { createCoreDnsTemplate } from './templates/coredns-configmap.ts'
 
-// The templates of vCluster chart 0.20, written as their differences from chart 0.21. The "parts" are the
-// settings and functions in which the templates differ between chart versions, grouped by topic.
+// The templates of vCluster chart 0.20, written as their differences from chart 0.21.
+//
+// The templates are shared between chart versions. Whatever varies is kept in the object `versionSpecific` of
+// each chart. Its fields are grouped by topic into the types `NetworkParts`, `RbacParts` and `WorkloadParts`.
+// This file overrides some fields of each group.
 
 // templates/limitrange.yaml sets only defaults, and no minimum or maximum.
-const networkParts = { limitRangeBounds: [] } satisfies Partial<NetworkParts>
+const networkDifferences = { limitRangeBounds: [] } satisfies Partial<NetworkParts>
 
 const snapshotApiGroup = 'snapshot.storage.k8s.io'
+/**
+ * In 0.20, this one setting also grants access to snapshot classes and snapshot contents. In 0.21, each of
+ * them has its own setting.
+ */
 const syncsVolumeSnapshots = whenTruthy('sync.toHost.volumeSnapshots.enabled')
 
-// In these tables, `null` removes the entry that 0.21 has for a feature. The roles of 0.20 have no rules for
-// integrations or custom resources, and one switch covers all snapshot resources.
-const rbacParts = {
+// Each key in these tables names an entry of chart 0.21. `null` removes that entry, and any other value
+// replaces it. Nothing is inserted. Most removals are for integrations and custom resources, for which 0.20
+// has no rules.
+const rbacDifferences = {
   roleRules: replaceRemoveOrInsertEntries(nextMinorChart.versionSpecific.roleRules, {
     kubeVirt: null,
     externalSecrets: null,
@@ -76,8 +84,8 @@ const chooseComponentTag: ChooseComponentImageTag = (context, component) => {
   return toGoStringOrEmpty(shouldUseVersion ? version : configuredTag)
 }
 
-// These parts reproduce the chart's templates/_persistence.tpl, _init-containers.tpl and statefulset.yaml.
-const workloadParts = {
+// These fields reproduce the chart's templates/_persistence.tpl, _init-containers.tpl and statefulset.yaml.
+const workloadDifferences = {
   chooseWorkloadKind: (context) =>
     context.versionSpecific.isVolumeClaimEnabled(context) ? 'StatefulSet' : 'Deployment',
   buildKubernetesInitContainers: createComponentContainersBuilder(chooseComponentTag),
@@ -94,5 +102,5 @@ export const chart = deriveOlderChart(nextMinorChart, {
       formatExtraDnsZones: () => '',
     }),
   },
-  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
+  versionSpecific: { ...networkDifferences, ...rbacDifferences, ...workloadDifferences },
 })

@@ -171,12 +171,14 @@ function pickNodeLikeScheduler(
   if (usesDefaultSpreading) bestNodes = keepNodesWithLowest(bestNodes, workloadPodCounter.countInZone)
   bestNodes = keepNodesWithLowest(bestNodes, allPodCounter.countOnNode)
 
-  // In a real cluster, pods usually end up in different zones even if nothing asks for that. We have measured
-  // this with CoreDNS. To imitate it, the emptiest zone breaks the remaining ties, even without default
-  // spreading. A workload with preferred rules or with rules about zones is left to those rules.
+  // Ties may remain. In a real cluster, pods usually end up in different zones even if nothing asks for that,
+  // as we have measured with CoreDNS. So we break the remaining ties by zone, unless the workload states its
+  // own wishes with a preferred rule or a rule about zones.
   const hasZoneRule = placementRules.some((rule) => rule.domainKind === 'zone')
   if (preferredRules.length === 0 && !hasZoneRule) {
+    // With default spreading, this criterion was applied above already, and changes nothing here.
     bestNodes = keepNodesWithLowest(bestNodes, workloadPodCounter.countInZone)
+    // The last criterion counts the pods of all workloads.
     bestNodes = keepNodesWithLowest(bestNodes, allPodCounter.countInZone)
   }
   return bestNodes[0] ?? null
@@ -187,8 +189,8 @@ function pickNodeLikeScheduler(
  */
 function createPodCounter(pods: readonly ScheduledPod[]) {
   const podNodes = pods.map(({ node }) => node)
-  const podsPerNode = countPerDomain('node', podNodes)
-  const podsPerZone = countPerDomain('zone', podNodes)
+  const podsPerNode = tallyNodesByDomain('node', podNodes)
+  const podsPerZone = tallyNodesByDomain('zone', podNodes)
   return {
     countOnNode: ({ name }: SchedulableNode): number => podsPerNode.get(name) ?? 0,
     countInZone: ({ zone }: SchedulableNode): number => podsPerZone.get(zone) ?? 0,
@@ -229,20 +231,20 @@ export function packPodsOntoNodes(
   constraints: PodConstraints,
   nodes: readonly SchedulableNode[],
 ): readonly SchedulableNode[] {
-  // A spread constraint with `honorsTaints` does not count drained nodes. For example, while one of 2 nodes
-  // is drained, the constraint allows all pods on the other node. The pods do not move back afterwards. So
-  // such a constraint does not prevent the worst case, and is left out.
-  const reliableConstraints = {
+  // The worst case ignores spread constraints with `honorsTaints`, because a drain can defeat them. For
+  // example, take 2 nodes, and drain one. The constraint now counts only the other node, so it allows all
+  // pods there. When the drained node returns, the pods stay where they are.
+  const constraintsThatSurviveDrains = {
     ...constraints,
     placementRules: constraints.placementRules.filter(({ honorsTaints }) => !honorsTaints),
   }
   const workloadPods: ScheduledPod[] = []
   while (workloadPods.length < constraints.replicaCount) {
-    const candidates = listNodesForNextPod(reliableConstraints, workloadPods, {
+    const candidates = listNodesForNextPod(constraintsThatSurviveDrains, workloadPods, {
       nodes,
       unusableNodeNames: noNodeNames,
     })
-    const node = pickNodeForPacking(candidates, reliableConstraints, workloadPods, nodes)
+    const node = pickNodeForPacking(candidates, constraintsThatSurviveDrains, workloadPods, nodes)
     if (!node) break
     workloadPods.push({ node })
   }
@@ -313,7 +315,7 @@ function listNodesForNextPod(
  * allows a node without a zone label. Source: kubernetes pkg/scheduler/framework/plugins/interpodaffinity.
  */
 function createAntiAffinityFilter(domainKind: FailureDomainKind, scheduledPods: readonly ScheduledPod[]) {
-  const podsPerDomain = countPerDomain(
+  const podsPerDomain = tallyNodesByDomain(
     domainKind,
     scheduledPods.map(({ node }) => node),
   )
@@ -334,7 +336,7 @@ function createSpreadFilter(
   nodes: readonly SchedulableNode[],
 ) {
   const activePods = scheduledPods.filter(({ isTerminating }) => !isTerminating)
-  const podsPerDomain = countPerDomain(
+  const podsPerDomain = tallyNodesByDomain(
     rule.domainKind,
     activePods.map(({ node }) => node),
   )
@@ -350,22 +352,28 @@ function createSpreadFilter(
   }
 }
 
-/** Returns the most pods of a workload that its required rules allow on one node or in one zone. */
+/**
+ * Returns the most pods of a workload that its required rules allow on one node or in one zone. It combines
+ * the rules about nodes with the rules about zones, because each kind also limits the other.
+ */
 export function countMaxPodsPerDomain(
   constraints: PodConstraints,
   domainKind: FailureDomainKind,
   allNodes: readonly SchedulableNode[],
 ): number {
   const nodes = filterAllowedNodes(constraints, allNodes)
-  const limitPerNode = computePodLimit(constraints, 'node', nodes)
-  const limitPerZone = computePodLimit(constraints, 'zone', nodes)
+  const limitPerNode = computeLimitFromRulesOfKind(constraints, 'node', nodes)
+  const limitPerZone = computeLimitFromRulesOfKind(constraints, 'zone', nodes)
   if (domainKind === 'node') return Math.min(limitPerNode, limitPerZone)
   const largestZoneNodeCount = Math.max(0, ...countNodesPerZone(nodes))
   return Math.min(limitPerZone, largestZoneNodeCount * limitPerNode)
 }
 
-/** Returns the most pods in one domain, considering only the required rules for this kind of domain. */
-function computePodLimit(
+/**
+ * Returns the most pods in one domain if only one kind of required rule counts: those about nodes, or those
+ * about zones.
+ */
+function computeLimitFromRulesOfKind(
   constraints: PodConstraints,
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
@@ -403,11 +411,11 @@ function filterAllowedNodes(
 }
 
 export function countNodesPerZone(nodes: readonly SchedulableNode[]): readonly number[] {
-  return [...countPerDomain('zone', nodes).values()]
+  return [...tallyNodesByDomain('zone', nodes).values()]
 }
 
 /** Counts the entries of the list in each domain. A node that is listed twice counts twice. */
-function countPerDomain(
+function tallyNodesByDomain(
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): ReadonlyMap<string | null, number> {

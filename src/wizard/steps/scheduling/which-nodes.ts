@@ -23,19 +23,18 @@ import {
 } from './nodes-answer.ts'
 import { customSpotLabelLens, withSpotNodesExcluded } from './spot-nodes.ts'
 
-// The row "Nodes" in the form's Scheduling step. It asks whether the control plane, etcd and CoreDNS run on
+// The entry "Nodes" in the form's Scheduling step. It asks whether the control plane, etcd and CoreDNS run on
 // any node, on no spot nodes, or in a node pool, and shows the follow-up fields for that answer.
+// The backup job of etcd needs no settings of its own, because it takes over those of etcd.
 
 export const whichNodesQuestion: QuestionEntry = {
   questionId: 'which-nodes',
   // A question shows the findings about its `paths`. This question shows none.
   paths: [],
-  // The wizard's summary has one line for the whole Scheduling step. That line already names the answer and
-  // the pool.
+  // The wizard's summary is a table. Its row for the whole Scheduling step already names the answer and the
+  // pool. So the summary needs no further row for either of them.
   summary: {
-    // So the answer needs no line of its own,
     isShownInStepRow: true,
-    // and neither does the field with the pool's name.
     lensPartsWithoutRow: [poolNameLens.partName],
   },
   title: 'Nodes',
@@ -57,8 +56,8 @@ export const whichNodesQuestion: QuestionEntry = {
 const nodeManagerQuestion: QuestionEntry = {
   questionId: 'node-manager',
   paths: [],
-  // The answer also sets the node labels that the etcd pods select. Whether there are etcd pods depends on
-  // the backing store.
+  // The answer is written to the settings of etcd only if etcd has its own pods. The backing store decides
+  // whether it has.
   dependsOnPaths: ['controlPlane.backingStore'],
   title: 'Nodes are managed by',
   // "Each" refers to the two answers.

@@ -12,8 +12,8 @@ import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/ru
 type HostQuota = NonNullable<HostFacts['quotas']>[number]
 
 /**
- * Matches the quota keys of objects that Kubernetes creates once in every namespace, such as
- * `count/configmaps`.
+ * Matches the quota keys for ConfigMaps and ServiceAccounts, such as `count/configmaps`. Kubernetes
+ * automatically creates one of each in every namespace.
  */
 const automaticObjectKeyPattern = /^(?:count\/)?(?:configmaps|serviceaccounts)$/
 
@@ -101,30 +101,33 @@ function isReleaseRunning({ release, host }: RuleContext): boolean {
   )
 }
 
-/** Reports each key of a quota that has less left than the virtual cluster itself needs. */
+/** Reports each key of a quota that has less left than the installation would add. */
 function checkRoomInQuota(context: RuleContext, quota: HostQuota): readonly RawFinding[] {
   const findings: RawFinding[] = []
   for (const key of Object.keys(quota.hard)) {
     const allowedAmount = quantityToNumber(quota.hard[key])
     if (allowedAmount === null) continue
     const remainingAmount = allowedAmount - (quantityToNumber(quota.used[key]) ?? 0)
-    const neededAmount = computeNeededAmount(context, key)
-    if (neededAmount <= remainingAmount) continue
+    const additionalAmount = computeAdditionalAmount(context, key)
+    if (additionalAmount <= remainingAmount) continue
     const remainingText = formatQuotaAmount(key, Math.max(0, remainingAmount))
-    const message = t`The quota ${quota.name} has ${remainingText} of ${key} left, but the virtual cluster needs ${formatQuotaAmount(key, neededAmount)}.`
+    const message = t`The quota ${quota.name} has ${remainingText} of ${key} left, but the virtual cluster needs ${formatQuotaAmount(key, additionalAmount)}.`
     findings.push(reportAtNamespaceField(message))
   }
   return findings
 }
 
 /**
- * Computes what the installation adds to a quota key. The namespace exists, so the quota already counts the
- * objects that Kubernetes has created in it.
+ * Computes how much the installation adds to the used amount of a quota key.
+ *
+ * The "overhead" is all that the virtual cluster takes of that key without any workloads. It includes the
+ * automatic ConfigMap and ServiceAccount of the namespace. But the namespace exists already, so the quota
+ * already counts these two objects. They are therefore subtracted.
  */
-function computeNeededAmount(context: RuleContext, key: string): number {
-  const amountUsedByVcluster = computeQuotaOverhead(context, key) ?? 0
-  const existingObjectCount = automaticObjectKeyPattern.test(key) ? 1 : 0
-  return amountUsedByVcluster - existingObjectCount
+function computeAdditionalAmount(context: RuleContext, key: string): number {
+  const overhead = computeQuotaOverhead(context, key) ?? 0
+  const alreadyCountedAmount = automaticObjectKeyPattern.test(key) ? 1 : 0
+  return overhead - alreadyCountedAmount
 }
 
 /** Builds a finding that concerns no setting, and is shown at the form field for the namespace. */
