@@ -31,8 +31,9 @@ const minNameLength = 4
 const maxShownValueLength = 400
 
 /**
- * Finds the setting whose value contains the longest name from a message, and returns it with that line of
- * the value. Callers pass the release's name and namespace as `ignoredNames`.
+ * Finds a setting whose value contains a name that the message also contains. If several settings do, the one
+ * with the longest such name wins. Of a value with several lines, the result has only the line with the name.
+ * @param ignoredNames names that do not count, such as the name and namespace of the release
  */
 export function findSettingSharingName(
   message: string,
@@ -42,12 +43,12 @@ export function findSettingSharingName(
   const names = new Set(listNamesInMessage(message).filter((name) => !ignoredNames.includes(name)))
   if (names.size === 0) return null
   const valuesWithoutSecrets = redact(values).values
-  const valueLine = findLineWithLongestName(listValueLines(valuesWithoutSecrets), names)
+  const valueLine = findLineWithLongestSharedName(listValueLines(valuesWithoutSecrets), names)
   if (valueLine === null) return null
   // A setting that is no secret itself, such as a manifest, can still contain one.
   const shownValue = maskSecrets(valueLine.line.trim()).slice(0, maxShownValueLength)
-  // `versions` could list the chart versions that have this setting. That would not help with a wrong name in
-  // its value.
+  // `versions` is an optional remark on the chart versions that have a setting, such as "from 0.24 on". We
+  // leave it out, because the suspect here is the value, and not the chart version.
   return { path: valueLine.path, value: shownValue, versions: null }
 }
 
@@ -71,7 +72,7 @@ function* listValueLines(values: JsonObject): Generator<ValueLine> {
   }
 }
 
-function findLineWithLongestName(
+function findLineWithLongestSharedName(
   valueLines: Iterable<ValueLine>,
   names: ReadonlySet<string>,
 ): ValueLine | null {

@@ -49,7 +49,8 @@ export function isUnableToRun(readiness: Readiness): boolean {
  * @param worstCase says which failures the pods survive in their worst placement
  */
 export function chooseDiagramHeadline(readiness: Readiness, worstCase: WorstCaseVerdict): DiagramHeadline {
-  // If Helm rejects the values, no pod is ever created, so that comes before any verdict on the pods.
+  // Helm's rejection comes first, because then no pod is ever created. The other `statesUnableToRun` are
+  // tested further down, because an outage in the worst case takes precedence over them.
   const isRejectedByHelm = readiness.state === 'refused'
   if (isRejectedByHelm) return readiness
   // The worst case has the tone `error` only if the API or DNS is down before anything has failed.
@@ -57,7 +58,8 @@ export function chooseDiagramHeadline(readiness: Readiness, worstCase: WorstCase
   if (isDownWithoutFailure) return worstCase
   if (isUnableToRun(readiness)) return readiness
 
-  // If the checks report no warning, as when the user has accepted it, the risk is named without a colour.
+  // The worst case can be risky although the checks report no warning, for example if the user has accepted
+  // that warning. The headline then still names the risk, but without the colour of a warning.
   const isRisky = worstCase.tone === 'warning'
   const hasReportedWarnings = readiness.state === 'warnings'
   if (isRisky && !hasReportedWarnings) return { ...worstCase, tone: 'plain' }

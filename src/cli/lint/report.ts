@@ -44,7 +44,7 @@ export function buildJsonReport(
   secrets: ReportOptions['secrets'],
   coverage: Coverage | null,
 ): readonly Api.Finding[] {
-  const findingsJson = configurations.flatMap((configuration) => toConfigurationJson(configuration, secrets))
+  const findingsJson = configurations.flatMap((configuration) => listFindingsAsJson(configuration, secrets))
   const gapsJson = listGapFindings(coverage).map((gapFinding) => ({
     ...toPositionAndTextJson(gapFinding),
     path: [],
@@ -53,15 +53,15 @@ export function buildJsonReport(
   return [...gapsJson, ...findingsJson]
 }
 
-function toConfigurationJson(
+function listFindingsAsJson(
   configuration: CheckedConfiguration,
   secrets: ReportOptions['secrets'],
 ): readonly Api.Finding[] {
   const { verdict, chart, locatedFindings, cluster, headerVersion } =
     locateConfigurationFindings(configuration)
-  // The paths and fixes are converted together, because the size of all fixes is limited. They keep their
-  // order.
-  const pathsAndFixes = toFindingsJson(
+  // `toFindingsJson` converts each finding with its path and fix, but without its position in a file. It gets
+  // all findings at once, because it limits the total size of their fixes.
+  const findingsWithoutPosition = toFindingsJson(
     locatedFindings.map(({ finding }) => finding),
     { config: verdict.config, chart, secrets },
   )
@@ -71,11 +71,12 @@ function toConfigurationJson(
 
   const findingsJson: Api.Finding[] = []
   for (const [index, locatedFinding] of locatedFindings.entries()) {
-    const pathAndFix = pathsAndFixes[index]
-    if (!pathAndFix) continue
+    const findingWithoutPosition = findingsWithoutPosition[index]
+    // This check is only for the compiler: both lists have the same findings in the same order.
+    if (!findingWithoutPosition) continue
     const findingJson = {
       ...toPositionAndTextJson(locatedFinding),
-      ...pathAndFix,
+      ...findingWithoutPosition,
       ...clusterFields,
       ...versionField,
     }

@@ -11,11 +11,16 @@ import { applyPatchDefaults } from './patch-defaults.ts'
  */
 export interface Catalog {
   /**
-   * The minor version, such as `0.36`. A chart that the user supplied has its ID here instead:
-   * `0.38.0@1f2e3d4c5b6a7988`.
+   * Identifies the chart:
+   * - For a built-in chart, this is the minor version, such as `0.36`.
+   * - For a chart that the user supplied, this is an ID such as `0.38.0@1f2e3d4c5b6a7988`, despite the name.
    */
   readonly minor: string
-  /** Latest patch release, `0.36.1`; also the default image tag. */
+  /**
+   * The exact version that this catalog describes, such as `0.36.1`. It is also the default image tag. The
+   * stored catalogs describe the latest patch release of each minor version. Catalogs for other patch
+   * releases are derived from them.
+   */
   readonly chartVersion: string
   /** The chart's values.yaml. */
   readonly defaults: JsonObject

@@ -92,6 +92,8 @@ function mayOverrideUnreadableValue(fix: Fix, context: RuleContext): boolean {
   const { unreadablePaths = [] } = context
   if (unreadablePaths.length === 0) return false
   const unreadablePathSet = new PathSet(unreadablePaths)
+  // A setting that only repeats a chart default still counts as set in the file. `overridesAsWritten`
+  // includes such settings, but not every caller provides it.
   const fileValues = context.overridesAsWritten ?? context.overrides
   const fixedFileValues = listEdits(fix).reduce(applyEditToValues, fileValues)
   const addedSettings = diffValues(fileValues, fixedFileValues).filter(({ before }) => before === undefined)
@@ -151,8 +153,9 @@ function renderWithFixes(fixes: readonly Fix[], context: RuleContext): readonly 
   const fixedOverrides = fixes.flatMap(listEdits).reduce(applyEditToValues, context.overrides)
   if (context.renderObjectsForOverrides) return context.renderObjectsForOverrides(fixedOverrides)
 
-  // The function above is missing if the values are invalid, for example with an unknown key. We then remove
-  // the settings that the schema rejects, and render with `renderRelease`, if the context has it.
+  // The context lacks `renderObjectsForOverrides` if the values are invalid, for example with an unknown key.
+  // We then remove the settings that the schema rejects, and render with `renderRelease`, if the context has
+  // it.
   if (!context.renderRelease) return []
   const { manifests } = context.renderRelease(removeSchemaViolations(context, fixedOverrides))
   const objects: JsonObject[] = []
@@ -211,7 +214,14 @@ function isDuplicate(
     )
 }
 
-/** The chart renders `newObject`, so it is taken to be in the namespace of the release. */
+/**
+ * Checks whether two objects have the same kind, name and namespace. The chart renders `newObject`, so it is
+ * taken to be in the namespace of the release.
+ *
+ * The namespace of `existingObject` may be a placeholder that another tool fills in, such as `${NAMESPACE}`.
+ * That field is then removed, and an object without a namespace counts as being in the namespace of the
+ * release.
+ */
 function hasSameNameAndNamespace(
   newObject: JsonObject,
   existingObject: JsonObject,
@@ -231,6 +241,7 @@ function listPodLabels(objects: readonly JsonObject[]): readonly Labels[] {
 }
 
 function selectsPods(budget: JsonObject, podLabels: Labels, { assumedInputs }: RuleContext): boolean {
+  // A placeholder such as `${APP}` may stand for any value, so a label with a placeholder is ignored.
   const selector = removePlaceholders(read.object(budget, ['spec', 'selector']))
   const isReleaseNameKnown = !assumedInputs?.includes('name')
   if (isReleaseNameKnown) return matchesLabelSelector(selector, podLabels)

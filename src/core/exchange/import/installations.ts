@@ -51,12 +51,14 @@ function findTerraformReleases(text: string, options: TerraformOptions): readonl
 
 function findHelmfileReleases(text: string): readonly FoundRelease[] {
   const { parsedDocuments } = readDocuments(splitDocuments(text).slice(0, inputLimits.documents))
-  const noReferencedObjects = [] as const
-  const releasesOrFailures = parsedDocuments.flatMap((document) =>
-    findReleasesOfUnknownTools(document, noReferencedObjects),
+  // With some tools, a release takes values from Kubernetes objects, such as ConfigMaps. A Helmfile has none.
+  const objectsWithValues = [] as const
+  const results = parsedDocuments.flatMap((document) =>
+    findReleasesOfUnknownTools(document, objectsWithValues),
   )
-  // Failures are dropped here. The separate import of the whole file reports them.
-  return releasesOrFailures.every((result) => result.ok) ? releasesOrFailures : []
+  // If one release cannot be read, the whole file yields no releases. The error is not reported here, but
+  // when the file is imported.
+  return results.every((result) => result.ok) ? results : []
 }
 
 function isVclusterRelease({ chart, kind }: FoundRelease): boolean {
@@ -64,6 +66,10 @@ function isVclusterRelease({ chart, kind }: FoundRelease): boolean {
   return kind === 'command' || isVclusterChart(chart.name ?? '')
 }
 
+/**
+ * Releases from scripts, Terraform and Helmfiles have unmerged inputs. A release lacks them if it was found
+ * in a YAML document that is not a Helmfile, although the file has a line that starts with `releases:`.
+ */
 function hasUnmergedInputs(release: FoundRelease): release is Installation {
   return release.unmergedInputs !== undefined
 }

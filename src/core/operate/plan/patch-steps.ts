@@ -15,13 +15,18 @@ import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import type { HowToApplyUpgrade, LockedChart, PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 
 // An upgrade plan can edit the user's repository through one patch for each upgrade. This file writes the
-// instructions to check, apply, commit and reverse these patches. Most patches are files for `git apply`. A
-// patch without a file is a list of changes that the user makes by hand.
+// instructions to check, apply, commit and reverse these patches.
+//
+// There are two kinds of patch:
+// - Most patches are applied with `git apply`. Their `name` is the name of the patch file.
+// - The others are lists of changes that the user makes by hand. Their `name` is null.
+//
+// In both kinds, `files` lists the user's files that the patch changes.
 
 /** Returns the instructions to check that the first patch applies, before anything changes. */
 export function buildPatchCheckBlocks(input: PlanInput): readonly RunbookBlock[] {
   const [firstPatch] = listPatches(input)
-  if (!firstPatch || !hasPatchFile(firstPatch)) return []
+  if (!firstPatch || !isAppliedWithGit(firstPatch)) return []
   const [topFolder = ''] = firstPatch.files[0]?.split('/') ?? []
   return [
     runbookBlock.introduction(
@@ -29,6 +34,7 @@ export function buildPatchCheckBlocks(input: PlanInput): readonly RunbookBlock[]
     ),
     runbookBlock.command(
       buildGitApplyCommand(firstPatch.name, firstPatch.files, ['--check']),
+      // The patch was made from the files as they were when the user opened them in the wizard.
       t`You should see no output. Otherwise, your files have changed: open them again.`,
     ),
   ]
@@ -60,20 +66,24 @@ export function buildCommentPatchBlocks(input: PlanInput, upgrade: PlannedUpgrad
 /**
  * Returns the instructions to reverse the applied patches; null if there are no patches, or the user had to
  * make a change by hand.
- * @param patchListIntroduction precedes the names of the patch files if there are several, such as "Replace
- *   FILE with the patch of the upgrade that failed:"
+ * @param sentenceBeforePatchNames is used only if there are several patches. The printed commands then start
+ *   with `PATCH=FILE`, and this sentence tells the user which patch to put in place of the word FILE.
  */
 export function buildReversePatchBlocks(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
-  patchListIntroduction: string,
+  sentenceBeforePatchNames: string,
 ): readonly RunbookBlock[] | null {
   const patches = listPatches(input)
-  if (patches.length === 0 || !patches.every(hasPatchFile)) return null
+  if (patches.length === 0 || !patches.every(isAppliedWithGit)) return null
   const patchFileNames = patches.map(({ name }) => name)
 
   const changedFiles = patches.flatMap((patch) => patch.files)
-  const { introduction, commands } = buildReverseCommands(patchFileNames, changedFiles, patchListIntroduction)
+  const { introduction, commands } = buildReverseCommands(
+    patchFileNames,
+    changedFiles,
+    sentenceBeforePatchNames,
+  )
   return [
     ...buildMissingPatchHint(input, upgrades),
     runbookBlock.introduction(introduction),
@@ -87,13 +97,12 @@ function listPatches({ patchesByUpgradeId }: PlanInput): readonly HowToApplyUpgr
   return patchesByUpgradeId ? [...patchesByUpgradeId.values()] : []
 }
 
-/** The `name` of a patch is that of its file. A change that the user makes by hand has no file. */
-function hasPatchFile(patch: HowToApplyUpgrade): patch is HowToApplyUpgrade & { readonly name: string } {
+function isAppliedWithGit(patch: HowToApplyUpgrade): patch is HowToApplyUpgrade & { readonly name: string } {
   return patch.name !== null
 }
 
 function getEditFilesTitle(patch: HowToApplyUpgrade): string {
-  if (!hasPatchFile(patch)) return t`Change your files`
+  if (!isAppliedWithGit(patch)) return t`Change your files`
   const { files } = patch
   return files.length === 1 ? t`Change ${files[0] ?? ''}` : t`Change ${files.length} files`
 }
@@ -103,7 +112,7 @@ function buildApplyPatchBlocks(
   patch: HowToApplyUpgrade,
   { targetVersionLabel }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  if (!hasPatchFile(patch)) return runbookBlock.list(patch.instructions)
+  if (!isAppliedWithGit(patch)) return runbookBlock.list(patch.instructions)
   const { name: patchFileName, files, warning } = patch
   const warningBlocks = warning === undefined ? [] : [runbookBlock.warning(warning)]
   // A change that keeps the versions of the chart and of Kubernetes has no label.
@@ -130,7 +139,7 @@ function buildApplyPatchBlocks(
 function buildReverseCommands(
   patchFileNames: readonly string[],
   changedFiles: readonly string[],
-  patchListIntroduction: string,
+  sentenceBeforePatchNames: string,
 ): { readonly introduction: string; readonly commands: readonly PrintedCommand[] } {
   if (patchFileNames.length === 1) {
     return {
@@ -139,7 +148,7 @@ function buildReverseCommands(
     }
   }
   return {
-    introduction: `${patchListIntroduction} ${patchFileNames.toReversed().join(', ')}`,
+    introduction: `${sentenceBeforePatchNames} ${patchFileNames.toReversed().join(', ')}`,
     commands: [
       declarePlaceholderVariable('PATCH', 'FILE'),
       buildGitApplyCommand(wordWithShellVariables('$PATCH'), changedFiles, ['--reverse']),
