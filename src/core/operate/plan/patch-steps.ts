@@ -67,7 +67,7 @@ export function buildCommentPatchBlocks(input: PlanInput, upgrade: PlannedUpgrad
  * Returns the instructions to reverse the applied patches; null if there are no patches, or the user had to
  * make a change by hand.
  * @param sentenceBeforePatchNames is used only if there are several patches. The printed commands then start
- *   with `PATCH=FILE`, and this sentence tells the user which patch to put in place of the word FILE.
+ *   with `PATCH='FILE'`, and this sentence tells the user which patch to put in place of the word FILE.
  */
 export function buildReversePatchBlocks(
   input: PlanInput,
