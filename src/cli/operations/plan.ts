@@ -2,7 +2,7 @@ import { listSecrets } from '../../core/cluster/secrets/index.ts'
 import type { Catalog, JsonObject } from '../../core/index.ts'
 import type { ReadingIo } from '../command.ts'
 import { addsSecretToCommittableFile, createUpgradedFile } from '../../repositories/index.ts'
-import { type ChangeDetails, evaluateChange, planUpgrade } from '../plan/change.ts'
+import { type ChangeDetails, buildChangeDetails, planUpgrade } from '../plan/change.ts'
 import { toPlanJson, type PlanJson } from '../plan/json.ts'
 import { type LoadedChange, loadChange } from '../plan/load-change.ts'
 import type { PlanChangeOptions } from '../plan/options.ts'
@@ -73,7 +73,7 @@ async function planLoadedChange(change: LoadedChange): Promise<PlanSuccess> {
   if (replacement)
     return { ok: true, report: toReplacementJson(replacement), isSafeToApply: false, details: replacement }
 
-  const details = await evaluateChange(change)
+  const details = await buildChangeDetails(change)
   const report = toPlanJson(details)
   const hasAllValues = details.unreadableValuesNotes.length === 0
   return {

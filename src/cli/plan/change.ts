@@ -77,7 +77,7 @@ interface PlannedUpgrade extends RenderedNewValues {
  * Returns everything that the report of `plan` shows. It plans the steps of the upgrade, and then adds the
  * effects, the changed values and the changed file.
  */
-export async function evaluateChange(change: LoadedChange): Promise<ChangeDetails> {
+export async function buildChangeDetails(change: LoadedChange): Promise<ChangeDetails> {
   const { runningRelease } = change
   const upgrade = await planUpgrade(change)
   const { plan, newRelease, installerReport } = upgrade

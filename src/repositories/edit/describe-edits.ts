@@ -11,7 +11,7 @@ import {
 } from '../../core/index.ts'
 import {
   describeVersionChange,
-  type HowToApplyUpgrade,
+  type UpgradePatch,
   type Plan,
   type PlanInput,
   buildPlan,
@@ -210,9 +210,9 @@ export function planManualUpgrade(input: PlanInput): Plan {
   // We learn which upgrades there are only by building a plan. So the plan is built once without
   // instructions, and again with them.
   const { upgrades } = buildPlan(input)
-  const patchesByUpgradeId = new Map<string, HowToApplyUpgrade>()
+  const patchesByUpgradeId = new Map<string, UpgradePatch>()
   for (const upgrade of upgrades) {
-    // A `HowToApplyUpgrade` tells the plan how the files change. Here there is no patch file to name, so the
+    // A `UpgradePatch` tells the plan how the files change. Here there is no patch file to name, so the
     // plan shows the instructions instead of `git apply`.
     const instructionsOnly = { name: null, files: [], instructions: listUpgradeInstructions(upgrade, input) }
     patchesByUpgradeId.set(upgrade.id, instructionsOnly)

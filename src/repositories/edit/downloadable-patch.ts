@@ -1,4 +1,4 @@
-import type { HowToApplyUpgrade } from '../../core/operate/plan/plan.ts'
+import type { UpgradePatch } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ChangedFile } from '../upgrades/markdown.ts'
@@ -17,7 +17,7 @@ export interface DownloadablePatch {
 export interface PatchWithUsage {
   readonly patch: DownloadablePatch
   /** What the plan tells the user to do with the patch. */
-  readonly howToApply: HowToApplyUpgrade
+  readonly howToApply: UpgradePatch
 }
 
 /** Returns a suffix that tells the patches apart: `-2-0.35.1` for patch 2, which upgrades to 0.35.1. */
@@ -63,6 +63,6 @@ export function createPastedFileReplacement(
 }
 
 /** Tells the plan that the user follows instructions instead of running `git apply`. */
-export function describeManualEdit(instructions: readonly string[]): HowToApplyUpgrade {
+export function describeManualEdit(instructions: readonly string[]): UpgradePatch {
   return { name: null, files: [], instructions }
 }

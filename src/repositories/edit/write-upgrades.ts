@@ -1,4 +1,4 @@
-import type { HowToApplyUpgrade, Plan, PlanInput } from '../../core/operate/plan/plan.ts'
+import type { UpgradePatch, Plan, PlanInput } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ChangedFile } from '../upgrades/markdown.ts'
@@ -42,7 +42,7 @@ export interface WrittenUpgrades {
   /** The changes to make by hand to reach the last required upgrade. Empty if the patches are enough. */
   readonly manualInstructions: readonly string[]
   /** Tells the plan how the user applies each upgrade: with `git apply`, or by following instructions. */
-  readonly patchesByUpgradeId: ReadonlyMap<string, HowToApplyUpgrade>
+  readonly patchesByUpgradeId: ReadonlyMap<string, UpgradePatch>
 }
 
 type Upgrade = Plan['upgrades'][number]
@@ -73,7 +73,7 @@ interface WriteProgress {
   readonly patches: DownloadablePatch[]
   /** Each file that the required upgrades have changed, with its original and its newest text. */
   readonly changedFilesByName: Map<string, ChangedFile>
-  readonly howToApplyByUpgradeId: Map<string, HowToApplyUpgrade>
+  readonly howToApplyByUpgradeId: Map<string, UpgradePatch>
 }
 
 /**

@@ -51,7 +51,7 @@ const distroSuffixPattern = /(?<=\bvcluster(?:-pro)?)-(?:k8s|k0s|eks)$/
 const dropDistroSuffix = (chartAddress: string): string => chartAddress.replace(distroSuffixPattern, '')
 
 /** Checks whether two addresses differ only in that the new one lacks the suffix of the distribution. */
-export function isChartRenamed(oldAddress: string, newAddress: string): boolean {
+export function isOnlyDistroSuffixDropped(oldAddress: string, newAddress: string): boolean {
   return oldAddress !== newAddress && dropDistroSuffix(oldAddress) === newAddress
 }
 
@@ -149,7 +149,7 @@ function judgeNewChartName(
   if (strategy !== 'InPlaceUpdate') return createEffectVerdict('chart-renamed')
   // Flux keeps the release. That is known to be harmless only if the new name just drops the suffix of the
   // distribution. Any other new name is left to the general comparison of the installer's fields.
-  const isKnownToBeHarmless = isChartRenamed(oldAddress, newAddress)
+  const isKnownToBeHarmless = isOnlyDistroSuffixDropped(oldAddress, newAddress)
   if (!isKnownToBeHarmless) return null
   return createHarmlessVerdict(
     t`With InPlaceUpdate, helm-controller 1.6 keeps the release. Older versions uninstall it.`,

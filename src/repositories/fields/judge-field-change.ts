@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { isChartRenamed } from './evaluate-flux.ts'
+import { isOnlyDistroSuffixDropped } from './evaluate-flux.ts'
 import type { InstallerFieldPair } from './field-pairs.ts'
 import type { InstallerComparison } from './installer-comparison.ts'
 import { type InstallerWithObjects, type InstallerField, listInstallerFields } from './installer-object.ts'
@@ -76,7 +76,7 @@ function judgeOriginChange(
 ): Verdict | null {
   // The upgrade to chart 0.20 renames `vcluster-k8s` to `vcluster`. Only Flux has a problem with that, and
   // another check reports it.
-  if (isChartRenamed(readFirstText(oldOccurrences), readFirstText(newOccurrences))) return null
+  if (isOnlyDistroSuffixDropped(readFirstText(oldOccurrences), readFirstText(newOccurrences))) return null
   return createUnknownVerdict(
     t`This can change what ${tool} installs, or where. That is not checked, so the effect is unknown.`,
   )

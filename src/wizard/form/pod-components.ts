@@ -97,5 +97,5 @@ export const existingClaimLens: Lens = {
 /**
  * Holds if Kubernetes creates a new PersistentVolumeClaim for each control-plane pod, from a claim template.
  */
-export const claimsDataVolumes: ConfigCondition = ({ chart }, { effectiveValues }) =>
+export const usesDataClaimTemplate: ConfigCondition = ({ chart }, { effectiveValues }) =>
   deriveTopology(effectiveValues, chart).dataVolumeKind === 'claim'

@@ -268,7 +268,7 @@ function pickNodeForPacking(
   const { countOnNode, countInZone } = createPodCounter(workloadPods)
 
   // Once the target can never take another pod, the remaining pods gather on the fullest candidate.
-  const isTargetFull = countOnNode(targetNode) >= countMaxPodsPerDomain(constraints, 'node', allNodes)
+  const isTargetFull = countOnNode(targetNode) >= computeMaxPodsInOneDomain(constraints, 'node', allNodes)
   if (isTargetFull) {
     const fullestNodes = keepNodesWithHighest(candidates, countOnNode)
     return keepNodesWithHighest(fullestNodes, countInZone)[0] ?? null
@@ -356,7 +356,7 @@ function createSpreadFilter(
  * Returns the most pods of a workload that its required rules allow on one node or in one zone. It combines
  * the rules about nodes with the rules about zones, because each kind also limits the other.
  */
-export function countMaxPodsPerDomain(
+export function computeMaxPodsInOneDomain(
   constraints: PodConstraints,
   domainKind: FailureDomainKind,
   allNodes: readonly SchedulableNode[],

@@ -2,7 +2,7 @@ import type { FailureDomainKind, PlacementRule } from '../topology/placement.ts'
 import { predictFailureOutcome } from './failure.ts'
 import type { InstallationOnHost } from './losses.ts'
 import {
-  countMaxPodsPerDomain,
+  computeMaxPodsInOneDomain,
   type SchedulableNode,
   placePods,
   type Pod,
@@ -114,7 +114,7 @@ export function isZoneSpreadLeftToChance(
   const maxPodsPerNode = Math.ceil(replicaCount / nodes.length)
   const maxPodsIfEven = Math.min(replicaCount, Math.max(...nodeCountsOfZones) * maxPodsPerNode)
   // There is no rule about zones, but a rule about nodes, such as "one pod on each node", also limits a zone.
-  const maxPodsByNodeRules = countMaxPodsPerDomain(workload, 'zone', nodes)
+  const maxPodsByNodeRules = computeMaxPodsInOneDomain(workload, 'zone', nodes)
   const maxLostPodCount = Math.min(maxPodsIfEven, maxPodsByNodeRules)
   return replicaCount - maxLostPodCount < countPodsNeededToServe(workload)
 }
@@ -129,8 +129,9 @@ export function areEnoughPodsCertainToSurvive(
   nodes: readonly SchedulableNode[],
 ): boolean {
   const placementRules = listRulesHoldingDuringUpgrades(workload, domainKind, nodes)
-  // `countMaxPodsPerDomain` ignores the rules that are only preferred, because the scheduler may break them.
-  const maxLostPodCount = countMaxPodsPerDomain({ ...workload, placementRules }, domainKind, nodes)
+  // `computeMaxPodsInOneDomain` ignores the rules that are only preferred, because the scheduler may break
+  // them.
+  const maxLostPodCount = computeMaxPodsInOneDomain({ ...workload, placementRules }, domainKind, nodes)
   const areEnoughPodsLeft = workload.replicaCount - maxLostPodCount >= countPodsNeededToServe(workload)
   return areEnoughPodsLeft && !isBlockedByTaintedNodes(workload, nodes)
 }

@@ -33,7 +33,7 @@ const maxSearchDepth = 10
  * Searches all maps of a document for releases of the vCluster chart. Maps within a release are not searched.
  * @param kubernetesObjects the objects from which a release may take values, such as ConfigMaps
  */
-export function findReleasesOfUnknownTools(
+export function findReleasesInYamlMaps(
   { value: documentValue, document }: ParsedDocument,
   kubernetesObjects: readonly JsonObject[],
 ): readonly ReleaseResult[] {

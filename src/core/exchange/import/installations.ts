@@ -7,7 +7,7 @@ import { resolveChartOfArchive, isVclusterChart } from './vcluster-chart-name.ts
 import { findReleasesThatScriptInstalls } from './script.ts'
 import { unrollLoops } from './shell-loops.ts'
 import { readTerraform, type TerraformOptions } from './terraform.ts'
-import { findReleasesOfUnknownTools } from './generic-release.ts'
+import { findReleasesInYamlMaps } from './generic-release.ts'
 
 // Finds the places in a file of a repository that install vCluster, so that their values files can be checked
 // and upgraded.
@@ -53,9 +53,7 @@ function findHelmfileReleases(text: string): readonly FoundRelease[] {
   const { parsedDocuments } = readDocuments(splitDocuments(text).slice(0, inputLimits.documents))
   // With some tools, a release takes values from Kubernetes objects, such as ConfigMaps. A Helmfile has none.
   const objectsWithValues = [] as const
-  const results = parsedDocuments.flatMap((document) =>
-    findReleasesOfUnknownTools(document, objectsWithValues),
-  )
+  const results = parsedDocuments.flatMap((document) => findReleasesInYamlMaps(document, objectsWithValues))
   // If one release cannot be read, the whole file yields no releases. The error is not reported here, but
   // when the file is imported.
   return results.every((result) => result.ok) ? results : []

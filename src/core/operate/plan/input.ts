@@ -64,7 +64,7 @@ export interface LockedChart {
  * A patch to the user's own files for one upgrade. It is either a file for `git apply`, or instructions for
  * editing by hand.
  */
-export interface HowToApplyUpgrade {
+export interface UpgradePatch {
   /** The name of the patch file. Null if the user has to follow `instructions` instead. */
   readonly name: string | null
   /** The files that change. */
@@ -100,7 +100,7 @@ export interface PlanInput {
   readonly hasInstallerFile?: boolean
   readonly files?: InputFiles
   /** The patch for each upgrade, by upgrade ID. Set if the plan edits the user's files in place. */
-  readonly patchesByUpgradeId?: ReadonlyMap<string, HowToApplyUpgrade>
+  readonly patchesByUpgradeId?: ReadonlyMap<string, UpgradePatch>
   /**
    * Describes the settings that were migrated in the user's values, because the new chart would reject them.
    */

@@ -12,7 +12,7 @@ import {
 } from '../../text/shell/command.ts'
 import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
-import type { HowToApplyUpgrade, LockedChart, PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
+import type { UpgradePatch, LockedChart, PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 
 // An upgrade plan can edit the user's repository through one patch for each upgrade. This file writes the
 // instructions to check, apply, commit and reverse these patches.
@@ -93,15 +93,15 @@ export function buildReversePatchBlocks(
   ]
 }
 
-function listPatches({ patchesByUpgradeId }: PlanInput): readonly HowToApplyUpgrade[] {
+function listPatches({ patchesByUpgradeId }: PlanInput): readonly UpgradePatch[] {
   return patchesByUpgradeId ? [...patchesByUpgradeId.values()] : []
 }
 
-function isAppliedWithGit(patch: HowToApplyUpgrade): patch is HowToApplyUpgrade & { readonly name: string } {
+function isAppliedWithGit(patch: UpgradePatch): patch is UpgradePatch & { readonly name: string } {
   return patch.name !== null
 }
 
-function getEditFilesTitle(patch: HowToApplyUpgrade): string {
+function getEditFilesTitle(patch: UpgradePatch): string {
   if (!isAppliedWithGit(patch)) return t`Change your files`
   const { files } = patch
   return files.length === 1 ? t`Change ${files[0] ?? ''}` : t`Change ${files.length} files`
@@ -109,7 +109,7 @@ function getEditFilesTitle(patch: HowToApplyUpgrade): string {
 
 function buildApplyPatchBlocks(
   input: PlanInput,
-  patch: HowToApplyUpgrade,
+  patch: UpgradePatch,
   { targetVersionLabel }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
   if (!isAppliedWithGit(patch)) return runbookBlock.list(patch.instructions)
@@ -183,12 +183,12 @@ function buildGitApplyCommand(
  * Brings each Chart.lock in line with the patched Chart.yaml. Helm and Argo CD reject a chart whose lock is
  * outdated.
  */
-function buildLockUpdateCommands(patches: readonly HowToApplyUpgrade[]): readonly PrintedCommand[] {
+function buildLockUpdateCommands(patches: readonly UpgradePatch[]): readonly PrintedCommand[] {
   const folders = new Set(listChartsWithLockFile(patches).map(({ folder }) => folder))
   return [...folders].map((folder) => buildShellCommand('helm dependency update', folder))
 }
 
-function listChartsWithLockFile(patches: readonly HowToApplyUpgrade[]): readonly LockedChart[] {
+function listChartsWithLockFile(patches: readonly UpgradePatch[]): readonly LockedChart[] {
   return patches.flatMap(({ lockedCharts = [] }) => lockedCharts)
 }
 
@@ -211,7 +211,7 @@ function buildApplySecretsBlocks(input: PlanInput, changedFiles: readonly string
  */
 function buildCommitBlocks(
   input: PlanInput,
-  patches: readonly HowToApplyUpgrade[],
+  patches: readonly UpgradePatch[],
   message: string,
 ): readonly RunbookBlock[] {
   const charts = listChartsWithLockFile(patches)

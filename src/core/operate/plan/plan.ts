@@ -32,7 +32,7 @@ export { describePlanRestarts } from './restarts.ts'
 export { doesCommandTakeValuesFile, getDefaultInstallerFileName } from './files.ts'
 export { isRecoveryStep } from './recovery-steps.ts'
 export { collectAddedFindings, type PlanReportWarning } from './findings.ts'
-export type { HowToApplyUpgrade, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
+export type { UpgradePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
 export { describeVersionChange } from './main-step.ts'
 
 // Builds the plan for changing a running virtual cluster. A "state" is a chart version with its values, and

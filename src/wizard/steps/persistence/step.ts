@@ -1,7 +1,11 @@
 import { isObject, type JsonObject, asList, type Edit } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, hasEtcdPods, sinceVersion, getDottedValue } from '../../form/conditions.ts'
-import { countComponentReplicas, claimsDataVolumes, existingClaimLens } from '../../form/pod-components.ts'
+import {
+  countComponentReplicas,
+  usesDataClaimTemplate,
+  existingClaimLens,
+} from '../../form/pod-components.ts'
 import { toRow } from '../../form/field.ts'
 import type {
   ConfigCondition,
@@ -121,7 +125,7 @@ const volumeRow: FormRow = {
   title: 'Persistent volume',
   entries: [volumeQuestion],
   note: (config, view) => {
-    if (claimsDataVolumes(config, view)) return t`Each replica gets its own volume.`
+    if (usesDataClaimTemplate(config, view)) return t`Each replica gets its own volume.`
     if (hasExistingClaim(view.effectiveValues)) return t`An existing claim works only with a single replica.`
     return readVolumeAnswer(view.effectiveValues) === 'auto'
       ? t`This backing store does not need one.`
@@ -216,8 +220,8 @@ export const persistenceStep: Step = {
     },
     {
       title: 'Control plane',
-      note: createVolumeCountNote('controlPlane', claimsDataVolumes),
-      rows: [volumeRow, defineClaimRow(controlPlanePersistencePath, claimsDataVolumes)],
+      note: createVolumeCountNote('controlPlane', usesDataClaimTemplate),
+      rows: [volumeRow, defineClaimRow(controlPlanePersistencePath, usesDataClaimTemplate)],
     },
     backupsGroup,
     {

@@ -79,7 +79,7 @@ export function findInitObjectWithUndefinedKind(values: JsonObject): InitObject 
 }
 
 /** Finds the first custom resource whose API group is defined in the same manifests. */
-export function findInitObjectWithOwnDefinition(values: JsonObject): InitObject | undefined {
+export function findCustomResourceDefinedInManifests(values: JsonObject): InitObject | undefined {
   const definedGroups = new Set(listGroupsDefinedByManifests(values))
   return listInitObjects(values).find((object) => {
     const group = readInitObjectApiGroup(object)

@@ -4,7 +4,7 @@ import { parseDnsLabel } from '../../../text/formats/names.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { isPathPrefix, splitDottedPath, read } from '../../../text/values/tree.ts'
 import {
-  findInitObjectWithOwnDefinition,
+  findCustomResourceDefinedInManifests,
   findInitObjectWithUndefinedKind,
   isInKubernetesApiGroup,
   readInitObjectApiGroup,
@@ -187,7 +187,7 @@ export const initManifestDependencyRules: readonly Rule[] = [
       const [objectBeforeItsNamespace] = findObjectsLackingNamespace(values).whoseNamespaceComesLater
       // A custom resource fails once even if its definition stands earlier in the manifests, because all
       // kinds are looked up before any object is created.
-      const object = objectBeforeItsNamespace ?? findInitObjectWithOwnDefinition(values)
+      const object = objectBeforeItsNamespace ?? findCustomResourceDefinedInManifests(values)
       if (!object) return []
       const message = t`A new control plane usually exits once, because the namespace or definition for the ${toShortText(object.kind)} at line ${object.line} of this text does not exist yet.`
       return [{ paths: [object.path], message }]

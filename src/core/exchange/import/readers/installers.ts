@@ -1,7 +1,7 @@
 import { isObject, type JsonObject } from '../../../text/json.ts'
 import { chooseRelease } from '../choose-release.ts'
 import { findReleaseInExcerpt } from '../excerpt.ts'
-import { findReleasesOfUnknownTools } from '../generic-release.ts'
+import { findReleasesInYamlMaps } from '../generic-release.ts'
 import type { ParsedDocument } from '../read-documents.ts'
 import { readPastedScriptOrGuide } from '../script.ts'
 import { hasMostlyKnownKeys } from '../values-format.ts'
@@ -94,7 +94,7 @@ function searchDocument(
 ): readonly ReaderResult[] {
   // First, we look for any map that names the chart, such as `{ chart: loft/vcluster, values: … }`. Such a
   // map can only refer to objects in the same file.
-  const mapResults = findReleasesOfUnknownTools(document, objectsInFile)
+  const mapResults = findReleasesInYamlMaps(document, objectsInFile)
   if (mapResults.some(hasValuesOrMessage)) return mapResults
 
   // That search has found at most the name of the chart. The document may be an excerpt of a known object,
