@@ -51,7 +51,7 @@ export const areas: Readonly<Record<string, Area>> = {
       `plan preparations backups automation upgrades upgrade-steps effect-steps recovery-steps without-host
       automatic-corrections upgrade-sequence change-steps cli-version licence-and-warning-steps main-step
       step-ids synced-copies previous-release restore-step kubernetes-after-chart step-preparations
-      reapply-commands second-installation`,
+      reapply-commands second-installation effect-step-blocks`,
     ),
     tests: within(
       'core/operate/plan',

@@ -20,6 +20,7 @@ import { installerSymptoms } from './installers.ts'
 import { invalidObjectSymptoms } from './invalid-objects.ts'
 import { nodeSymptoms } from './nodes.ts'
 import { runningClusterSymptoms } from './running-cluster.ts'
+import { runningEtcdSymptoms } from './running-etcd.ts'
 import { schedulingSymptoms } from './scheduling.ts'
 import { startupValidationSymptoms } from './startup-validation.ts'
 import { standaloneSymptoms } from './standalone.ts'
@@ -59,6 +60,7 @@ export const symptoms: readonly Symptom[] = [
   ...syncedObjectSymptoms,
   ...harmlessSymptoms,
   ...etcdSymptoms,
+  ...runningEtcdSymptoms,
   ...dnsSymptoms,
   ...authenticationSymptoms,
   ...connectionSymptoms,

@@ -7,7 +7,7 @@ import { isExhaustive } from '../../testing/test-depth.setup.ts'
 import { podComponentPaths, getReplicasPath } from '../form/pod-components.ts'
 import { viewOf } from '../actions/wander.fixture.ts'
 import { buildExampleNodePerZone } from '../../core/checks/rules/host-cluster/host-nodes.ts'
-import { placePods } from '../../core/cluster/failures/placement.ts'
+import { placePods } from '../../core/cluster/failures/choose-nodes.ts'
 import { summariseStep } from './summaries.ts'
 
 const [hostname, zone] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']

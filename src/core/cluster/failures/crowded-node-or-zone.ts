@@ -1,12 +1,7 @@
 import type { FailureDomainKind } from '../topology/placement.ts'
 import type { InstallationOnHost } from './losses.ts'
-import {
-  predictScheduledNode,
-  noNodeNames,
-  type SimulatedComponent,
-  type Pod,
-  getFailureDomainName,
-} from './placement.ts'
+import { noNodeNames, type SimulatedComponent, type Pod, getFailureDomainName } from './placement.ts'
+import { predictScheduledNode } from './choose-nodes.ts'
 import { canApiSurviveFailure } from './survival.ts'
 
 // After node drains, most pods of the control plane or etcd can end up in one failure domain (a node or a

@@ -5,7 +5,7 @@ import { isDnsUnprotected, predictFailureOutcome } from './failure.ts'
 import type { Failure, InstallationOnHost } from './losses.ts'
 import type { BlockedEviction } from './moves.ts'
 import { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
-import { placePods } from './placement.ts'
+import { placePods } from './choose-nodes.ts'
 import { canApiSurviveFailure } from './survival.ts'
 
 // Lists what an operator must do when a node of the host cluster is drained, or all of them are drained in

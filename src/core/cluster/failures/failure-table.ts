@@ -5,7 +5,8 @@ import { type FailureEffectDescription, describeFailureEffects } from './describ
 import { predictFailureOutcome } from './failure.ts'
 import type { Failure } from './losses.ts'
 import type { InstallationModel } from './installation.ts'
-import { type Pod, type SchedulableNode, placePods, type SimulatedWorkload } from './placement.ts'
+import type { Pod, SchedulableNode, SimulatedWorkload } from './placement.ts'
+import { placePods } from './choose-nodes.ts'
 
 // Builds the table of everything that can fail around a virtual cluster: nodes, zones, drains, pods, volumes,
 // the backing store and the host API server.

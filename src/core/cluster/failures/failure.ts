@@ -26,7 +26,8 @@ import {
 } from './losses.ts'
 import type { BlockedEviction } from './moves.ts'
 import { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
-import { placePods, type Pod } from './placement.ts'
+import type { Pod } from './placement.ts'
+import { placePods } from './choose-nodes.ts'
 import { countPodsNeededToServe } from '../topology/availability.ts'
 
 // Predicts what a failure in the host cluster does to a virtual cluster: to its API, syncing, DNS and tenant

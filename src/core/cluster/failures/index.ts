@@ -21,7 +21,8 @@ export {
 } from './machines.ts'
 export { buildSpreadConstraintPatch, findUnspreadDomainKind } from './add-spread-constraint.ts'
 export { summariseResilience } from './summarise-resilience.ts'
-export { type SchedulableNode, type SimulatedComponent, placePods, type Pod } from './placement.ts'
+export { type SchedulableNode, type SimulatedComponent, type Pod } from './placement.ts'
+export { placePods } from './choose-nodes.ts'
 export { isZoneSurvivalGuaranteed, listApiAndDnsWorkloads } from './zone-failure.ts'
 export { listRecoverySteps } from './manual-recovery.ts'
 export {

@@ -7,7 +7,8 @@ import { predictFailureOutcome } from './failure.ts'
 import { type Failure, listFailedNodes } from './losses.ts'
 import type { InstallationModel } from './installation.ts'
 import { listLostNodeSteps, type StuckPod } from './lost-node-steps.ts'
-import { placePods, type SimulatedWorkload } from './placement.ts'
+import type { SimulatedWorkload } from './placement.ts'
+import { placePods } from './choose-nodes.ts'
 
 // Lists what an operator must do after a simulated failure in the host cluster, with the kubectl commands.
 

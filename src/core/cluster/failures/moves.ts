@@ -2,10 +2,10 @@ import {
   hasNode,
   type HostNodeState,
   type SchedulableNode,
-  predictScheduledNode,
   type Pod,
   type ScheduledPod,
 } from './placement.ts'
+import { predictScheduledNode } from './choose-nodes.ts'
 
 // Simulates where the pods of a virtual cluster move when a node of the host cluster fails or is drained. A
 // pod whose `node` is null is Pending.

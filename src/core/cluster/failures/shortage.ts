@@ -4,7 +4,8 @@ import type { JsonObject } from '../../text/json.ts'
 import { buildAcceptedShortageId } from '../assumptions/node-plan.ts'
 import { predictFailureOutcome } from './failure.ts'
 import { buildInstallationModel, type InstallationModel } from './installation.ts'
-import { type Pod, type SimulatedComponent, placePods } from './placement.ts'
+import type { Pod, SimulatedComponent } from './placement.ts'
+import { placePods } from './choose-nodes.ts'
 import { canApiSurviveFailure } from './survival.ts'
 
 // Finds the pods of a virtual cluster that will stay Pending, because no node of the host cluster can run

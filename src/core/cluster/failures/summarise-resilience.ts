@@ -3,7 +3,7 @@ import type { FailureDomainKind } from '../topology/placement.ts'
 import { predictFailureOutcome } from './failure.ts'
 import type { InstallationModel } from './installation.ts'
 import { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
-import { placePods } from './placement.ts'
+import { placePods } from './choose-nodes.ts'
 import {
   canApiSurviveFailure,
   isZoneSpreadLeftToChance,

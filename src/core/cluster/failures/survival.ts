@@ -4,12 +4,12 @@ import type { InstallationOnHost } from './losses.ts'
 import {
   computeMaxPodsInOneDomain,
   type SchedulableNode,
-  placePods,
   type Pod,
   type SimulatedWorkload,
   countNodesPerZone,
   getFailureDomainName,
 } from './placement.ts'
+import { placePods } from './choose-nodes.ts'
 import { countPodsNeededToServe } from '../topology/availability.ts'
 
 // Judges whether the API of a virtual cluster survives the failure of a node or zone of the host cluster, and

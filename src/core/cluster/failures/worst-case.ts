@@ -1,12 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import type { InstallationModel } from './installation.ts'
-import {
-  packPodsOntoNodes,
-  type SimulatedWorkload,
-  type PodConstraints,
-  type SchedulableNode,
-} from './placement.ts'
+import type { SimulatedWorkload, PodConstraints, SchedulableNode } from './placement.ts'
+import { packPodsOntoNodes } from './choose-nodes.ts'
 import { countPodsNeededToServe } from '../topology/availability.ts'
 import { isZoneSurvivalGuaranteed, listApiAndDnsWorkloads } from './zone-failure.ts'
 

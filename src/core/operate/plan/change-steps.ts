@@ -3,7 +3,8 @@ import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/remedy-s
 import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-objects.ts'
 import type { ChangeToApply } from '../runbook/installers.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
-import { effectStepWriters, type StepWriterInput } from './effect-steps.ts'
+import { effectStepWriters } from './effect-steps.ts'
+import type { StepWriterInput } from './effect-step-blocks.ts'
 import {
   listRequiredStepIds,
   buildRunbookContextOfState,

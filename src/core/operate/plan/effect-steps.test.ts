@@ -4,7 +4,8 @@ import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/remedy-steps.ts'
 import { commandsIn, factsOf, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { listProgramCalls } from '../runbook/write.ts'
-import { effectStepWriters, buildRecreatedObjectsWarning, type StepWriterInput } from './effect-steps.ts'
+import { effectStepWriters } from './effect-steps.ts'
+import { buildRecreatedObjectsWarning, type StepWriterInput } from './effect-step-blocks.ts'
 
 const [sqlite, deployed, embedded] = [
   await factsOf('embedded SQLite'),

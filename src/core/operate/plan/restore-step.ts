@@ -5,7 +5,7 @@ import { buildDataRestoreBlocks } from '../runbook/back-up.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { needsBackupBeforeUpgrade } from './backups.ts'
 import { dependsOnCliVersion } from './cli-version.ts'
-import { buildRecreatedObjectsWarning } from './effect-steps.ts'
+import { buildRecreatedObjectsWarning } from './effect-step-blocks.ts'
 import { buildRunbookContextOfState, type PlanInput, type PlannedUpgrade, type PlanStep } from './input.ts'
 import { buildReversePatchBlocks } from './patch-steps.ts'
 import {

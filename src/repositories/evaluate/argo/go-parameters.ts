@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { MissingKeyMode } from '../../../core/text/go/template/evaluate.ts'
+import type { MissingKeyMode } from '../../../core/text/go/template/fields-and-arguments.ts'
 import {
   defineGoFunction,
   type GoFunctionTable,

@@ -1,4 +1,4 @@
-import type { MissingKeyMode } from '../../../core/text/go/template/evaluate.ts'
+import type { MissingKeyMode } from '../../../core/text/go/template/fields-and-arguments.ts'
 import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import {
   isTracedTrue,

@@ -1,8 +1,15 @@
 import type { EffectId } from '../../../cluster/changes/effect-kinds.ts'
-import type { JsonObject } from '../../../text/json.ts'
-import { setAtPath } from '../../../text/values/tree.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
 import { rateChangeEffects, reportChangeEffects } from './effect-findings.ts'
+import {
+  storeSetting,
+  statefulSetSetting,
+  deployedEtcd,
+  embeddedEtcd,
+  upgradeExample,
+  etcdWithMembers,
+  databaseOnHost,
+} from './upgrade-examples.ts'
 
 // These rules warn about changes to a virtual cluster that is already running. Other code compares the
 // running values with the new ones and lists the "effects" of the change, such as `service-removed`. Each
@@ -18,22 +25,6 @@ interface EffectRule extends Omit<Rule, 'severity' | 'check' | 'examples'> {
   readonly effects: readonly EffectId[]
   readonly badExamples: readonly RuleExample[]
 }
-
-/** A change of a running virtual cluster. The keys of the values are dotted paths. */
-interface ExampleChange {
-  readonly before?: JsonObject
-  readonly after?: JsonObject
-  /** The default is 0.36. */
-  readonly runningChart?: string
-  /** The default is the running chart. */
-  readonly newChart?: string
-}
-
-// The examples of the rules use these settings.
-const storeSetting = 'controlPlane.backingStore'
-const statefulSetSetting = 'controlPlane.statefulSet'
-const deployedEtcd = { [`${storeSetting}.etcd.deploy.enabled`]: true }
-const embeddedEtcd = { [`${storeSetting}.etcd.embedded.enabled`]: true }
 
 const vclusterRepository = 'loft-sh/vcluster'
 const statefulSetValidationSource =
@@ -376,35 +367,3 @@ export const runningClusterRules: readonly Rule[] = effectRules.map(
 
 /** The findings of these rules take precedence over advice for new virtual clusters. */
 export const changeEffectRuleIds: ReadonlySet<string> = new Set(effectRules.map(({ id }) => id))
-
-function upgradeExample(change: ExampleChange): RuleExample {
-  const { before = {}, after = {}, runningChart = '0.36', newChart = runningChart } = change
-  return {
-    chart: newChart,
-    overrides: expandDottedPaths(after),
-    cluster: { previous: { chart: runningChart, values: expandDottedPaths(before) } },
-  }
-}
-
-/** Converts `{ 'a.b': 1 }` to `{ a: { b: 1 } }`. */
-function expandDottedPaths(valuesByPath: JsonObject): JsonObject {
-  let values: JsonObject = {}
-  for (const [dottedPath, value] of Object.entries(valuesByPath)) {
-    values = setAtPath(values, dottedPath.split('.'), value ?? null)
-  }
-  return values
-}
-
-function etcdWithMembers(memberCount: number): JsonObject {
-  return {
-    ...deployedEtcd,
-    [`${storeSetting}.etcd.deploy.statefulSet.highAvailability.replicas`]: memberCount,
-  }
-}
-
-function databaseOnHost(hostname: string): JsonObject {
-  return {
-    [`${storeSetting}.database.external.enabled`]: true,
-    [`${storeSetting}.database.external.dataSource`]: `postgres://u:p@${hostname}:5432/team`,
-  }
-}

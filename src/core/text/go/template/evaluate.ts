@@ -5,14 +5,12 @@ import {
   type GoValue,
   formatActionOutput,
   unwrapGoObject,
-  getMapEntryOrZeroValue,
   GoInt,
   GoObject,
   isGoList,
   isGoMap,
   isGoValueNonEmpty,
   getGoType,
-  type GoMap,
   type ParameterType,
   type TemplateEngineServices,
   type GoFunction,
@@ -27,18 +25,23 @@ import type {
   PipelineCommand,
   BranchStatement,
 } from './syntax-tree.ts'
+import {
+  type MissingKeyMode,
+  type PipedArgument,
+  type CallArguments,
+  noArguments,
+  nilToNoValue,
+  readMapKey,
+  rejectArgumentsOfField,
+  createMissingFieldError,
+  countArguments,
+  checkArgumentCount,
+  getParameterType,
+} from './fields-and-arguments.ts'
 
 // Executes a parsed Go template, like the Go package text/template. `dot` is the current value, which a
 // template writes as `.`. Go has two kinds of nothing: "no value" is `undefined` here, and any field of it is
 // no value again; nil is `null`, and reading a field of it fails.
-
-/**
- * Go's option `missingkey`, which decides what reading a key that a map lacks does:
- * - `default` yields no value, on which any further field can be read;
- * - `zero` yields nil, on which reading a field fails;
- * - `error` fails at once.
- */
-export type MissingKeyMode = 'default' | 'zero' | 'error'
 
 /** What an evaluator needs from the rendering that it is part of. */
 export interface EvaluatorEnvironment extends TemplateEngineServices {
@@ -65,22 +68,6 @@ const rangeIntegerLimit = 100_000n
 
 /** How a statement ended: normally, or with `break` or `continue`. */
 type ControlFlow = 'done' | 'break' | 'continue'
-
-/**
- * The result of the previous command of a pipeline. It is wrapped, because the value itself may be undefined.
- */
-interface PipedArgument {
-  readonly value: GoValue
-}
-
-/**
- * In `.name | trunc 5`, the call of `trunc` has the expression `5`, and the name as its piped, last argument.
- */
-interface CallArguments {
-  readonly expressions: readonly Expression[]
-  readonly pipedArgument: PipedArgument | null
-}
-const noArguments: CallArguments = { expressions: [], pipedArgument: null }
 
 /**
  * Executes one template, with its own variables. Subclasses can override the protected methods to trace
@@ -398,63 +385,4 @@ export class Evaluator {
     }
     return callArguments.pipedArgument ? callArguments.pipedArgument.value : value
   }
-}
-
-/**
- * The nil that a command returns counts as no value. So if `.a` is nil, `(.a).b` yields no value, whereas
- * `.a.b` fails.
- */
-function nilToNoValue(value: GoValue): GoValue {
-  return value ?? undefined
-}
-
-/** Reads `.name` of a map. */
-function readMapKey(map: GoMap, name: string, missingKey: MissingKeyMode): GoValue {
-  if (Object.hasOwn(map, name)) return map[name] ?? null
-  switch (missingKey) {
-    case 'error':
-      throw createGoError(`map has no entry for key "${name}"`)
-    case 'default':
-      return undefined
-    case 'zero':
-      return readMissingKeyAsZero(map, name)
-  }
-}
-
-/**
- * Returns the zero value of the map's entries, such as nil. The one exception is `.Values.AsMap`. It looks
- * like a missing key, but is a method of Helm's type `common.Values`, and returns the values as an ordinary
- * map.
- */
-function readMissingKeyAsZero(map: GoMap, name: string): GoValue {
-  const isAsMapCall = name === 'AsMap' && getGoType(map) === 'common.Values'
-  return isAsMapCall ? { ...map } : getMapEntryOrZeroValue(map, name)
-}
-
-function rejectArgumentsOfField(name: string, callArguments: CallArguments): void {
-  if (countArguments(callArguments) > 0) throw createGoError(`${name} is not a method but has arguments`)
-}
-
-function createMissingFieldError(name: string, receiver: GoValue): Error {
-  return createGoError(`can't evaluate field ${name} in type ${getGoType(receiver)}`)
-}
-
-function countArguments({ expressions, pipedArgument }: CallArguments): number {
-  return pipedArgument ? expressions.length + 1 : expressions.length
-}
-
-function checkArgumentCount(
-  name: string,
-  { parameters, restParameterType }: GoFunction,
-  count: number,
-): void {
-  const hasTooFew = count < parameters.length
-  const hasTooMany = count > parameters.length && restParameterType === null
-  if (hasTooFew || hasTooMany) {
-    throw createGoError(`wrong number of args for ${name}: want ${parameters.length} got ${count}`)
-  }
-}
-
-function getParameterType({ parameters, restParameterType }: GoFunction, index: number): ParameterType {
-  return parameters[index] ?? restParameterType ?? 'any'
 }

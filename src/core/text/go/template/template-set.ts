@@ -1,5 +1,6 @@
 import { HelmError } from '../helm-error.ts'
-import { Evaluator, type EvaluatorEnvironment, type MissingKeyMode } from './evaluate.ts'
+import { Evaluator, type EvaluatorEnvironment } from './evaluate.ts'
+import type { MissingKeyMode } from './fields-and-arguments.ts'
 import type { GoFunctionTable } from './function.ts'
 import { templateFunctions } from './functions/index.ts'
 import { isBlankTemplate, parseGoTemplate } from './parser.ts'
