@@ -36,7 +36,7 @@ interface ValuesRequest {
    */
   readonly ignoresHeaderVersion: boolean
 
-  // `lint` can scan a whole folder for releases. For a release that it has found, one of these two is set:
+  // `lint` can scan a whole folder for releases. Each release that it finds has one of these two fields:
 
   /** The scan has merged the values from several files. Its result is used instead of importing `files`. */
   readonly finishedImport: ImportedRelease | undefined
