@@ -610,7 +610,7 @@ test('the page changes its config only by dispatching actions', () => {
   expect(texts.get(store ?? '')).not.toMatch(/\bshow[A-Z]|setState|export .*wizardStore/)
   expect(importersOf('wizard/actions/perform.ts').filter((file) => file.startsWith('app/'))).toEqual([
     dispatch,
-    'app/base/state/engine.ts', // It only preloads the module.
+    'app/base/state/engine.ts', // It takes only the set-ups from that module.
   ])
   expect(
     importersOf('wizard/actions/change-answer.ts').filter((file) => !file.startsWith('wizard/')),
