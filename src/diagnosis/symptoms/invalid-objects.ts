@@ -3,21 +3,12 @@ import type { Symptom } from './symptom.ts'
 import { applyValuesCommandMarker } from './commands.ts'
 
 // The known messages that appear when the host cluster rejects an object or a change as invalid, each with
-// its possible causes and their repair.
+// its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
+// cluster, `$STS` and `$PVC` by the affected StatefulSet and volume claim, and `$SIZE` by the size in the
+// values. The user fills in JOB.
 //
-// Real values replace these placeholders:
-// - `$VC` and `$NS`: the name and namespace of the virtual cluster.
-// - `$STS` and `$PVC`: the affected StatefulSet and volume claim.
-// - `$SIZE`: the volume size in the values.
-//
-// These fields steer the diagnosis:
-// - `rankedAs` decides which symptom comes first if symptoms from other files match too.
-// - `onlyFromSources` lists programs, such as Helm. The message counts only if one of them printed it.
-// - `supportingPatterns` and `supportingConditions` are evidence for a cause. A match makes the cause more
-//   likely. With `supportingPatternStrength: 'strong'`, a matching pattern counts for more than usual.
-// - `needsEvidenceToPickCause` marks a message that can also have causes which are not listed. A listed cause
-//   is then named only if there is evidence for it.
-// - `appliesToComponents` limits a cause to some parts of a virtual cluster, such as the user's workloads.
+// `rankedAs` decides which symptom is taken as the cause if symptoms from other files match too. A cause
+// without `appliesToComponents` applies to all objects that belong to a virtual cluster.
 
 const maxIpAddressLength = 45
 
@@ -34,11 +25,11 @@ const immutableClusterIpPattern = new RegExp(
 )
 
 /**
- * Based on the code of Kubernetes.
+ * Source: the code of Kubernetes.
  * @checked 2026-12-23
  */
 export const invalidObjectSymptoms: readonly Symptom[] = [
-  // See Kubernetes pkg/apis/apps/validation.
+  // Source: Kubernetes pkg/apis/apps/validation.
   {
     id: 'statefulset-immutable',
     rankedAs: 'rejected-object',
@@ -117,7 +108,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See Kubernetes pkg/apis/core/validation.
+  // Source: pkg/apis/core/validation.
   {
     id: 'claim-immutable',
     rankedAs: 'rejected-object',
@@ -146,7 +137,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See Kubernetes pkg/registry/core/service.
+  // Source: pkg/registry/core/service.
   {
     id: 'nodeport-taken',
     rankedAs: 'rejected-object',
@@ -179,7 +170,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See Kubernetes plugin/pkg/admission/storage.
+  // Source: plugin/pkg/admission/storage.
   {
     id: 'claim-not-resizable',
     rankedAs: 'rejected-object',
@@ -202,7 +193,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See Kubernetes pkg/apis/core/validation.
+  // Source: pkg/apis/core/validation.
   {
     id: 'claim-smaller',
     rankedAs: 'rejected-object',
@@ -219,7 +210,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See Kubernetes pkg/apis/core/validation.
+  // Source: pkg/apis/core/validation.
   {
     id: 'duplicate-volume',
     rankedAs: 'rejected-object',
@@ -254,7 +245,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See vcluster issue 553.
+  // Source: vcluster issue 553.
   {
     id: 'field-immutable',
     rankedAs: 'rejected-object',
@@ -287,14 +278,13 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Delete the finished Job, and upgrade again.',
-            // JOB is printed as it is. The user replaces it with the name of the Job.
             commands: ['kubectl delete job/JOB --namespace=$NS'],
           },
         ],
       },
     ],
   },
-  // See the package `resource` of apimachinery.
+  // Source: apimachinery resource.
   {
     id: 'invalid-quantity',
     rankedAs: 'rejected-object',
@@ -322,7 +312,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See the code of the API server.
+  // Source: the code of the API server.
   {
     id: 'label-not-text',
     rankedAs: 'rejected-object',
@@ -341,7 +331,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See the package `validation` of apimachinery.
+  // Source: apimachinery validation.
   {
     id: 'name-too-long',
     rankedAs: 'rejected-object',
@@ -363,7 +353,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See Kubernetes pkg/registry/core/service.
+  // Source: pkg/registry/core/service.
   {
     id: 'nodeport-range',
     rankedAs: 'rejected-object',
@@ -386,7 +376,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See Kubernetes pkg/apis/core/validation.
+  // Source: pkg/apis/core/validation.
   {
     id: 'request-over-limit',
     rankedAs: 'rejected-object',
@@ -414,7 +404,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // See Kubernetes pkg/apis/core/validation.
+  // Source: pkg/apis/core/validation.
   {
     id: 'service-address-fixed',
     rankedAs: 'rejected-object',
