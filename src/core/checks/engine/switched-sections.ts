@@ -210,10 +210,11 @@ export function findDisabledMoveTarget(
     if (!section) continue
     // A value that moves within the disabled section had no effect before either.
     const isMoveWithinSection = oldPaths.some((oldPath) => containsPath(section, oldPath))
+    if (isMoveWithinSection) continue
     // The edits may also move the key `enabled`, alone or with its whole section. The section was then
     // disabled before the move too.
     const isSwitchMovedToo = edits.some((edit) => isPathPrefix(edit.path, getSwitchPath(section)))
-    if (!isMoveWithinSection && !isSwitchMovedToo) return section
+    if (!isSwitchMovedToo) return section
   }
   return undefined
 }
