@@ -19,6 +19,7 @@ import { formatFileLine } from '../evaluate/index.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import type { NamedFile } from './identify.ts'
 import type { AssessedCluster } from './assess-clusters.ts'
+import { hasNoInstaller } from './running-blockers.ts'
 import type { PlannedChange } from './describe-change.ts'
 
 // Computes how the user's files change when virtual clusters get their next upgrade, and describes such an
@@ -181,22 +182,14 @@ function losesVersionConflict(
   cluster: UpgradableCluster,
   upgradingClusters: readonly UpgradableCluster[],
 ): boolean {
-  if (!isUnused(cluster)) return false
+  if (!hasNoInstaller(cluster)) return false
   const versionLine = findVersionLineKey(cluster)
   if (versionLine === null) return false
-  const clustersInUse = upgradingClusters.filter((other) => !isUnused(other))
+  const clustersInUse = upgradingClusters.filter((other) => !hasNoInstaller(other))
   return clustersInUse.some(
     (other) =>
       other.nextUpgrade.version !== cluster.nextUpgrade.version && findVersionLineKey(other) === versionLine,
   )
-}
-
-/**
- * Checks whether it is certain that nothing installs a cluster. `isInstallerFound` is null if that is
- * unknown.
- */
-function isUnused({ isInstallerFound }: AssessedCluster): boolean {
-  return isInstallerFound === false
 }
 
 function toDesiredState({

@@ -1,4 +1,4 @@
-import { listTerraformDefinitions, collectDependencyJsonByName } from '../../core/exchange/import/index.ts'
+import { listTerraformDefinitions } from '../../core/exchange/import/index.ts'
 import { asList, type Json } from '../../core/text/json.ts'
 
 // Lists what the Terraform files of a repository define, and follows the references between these
@@ -43,18 +43,4 @@ export function hasEmptyDefault({ value }: Definition): boolean {
   if (!isVariableBlock) return false
   const [defaultValue] = asList(value)
   return ['null', '{}', '[]'].includes(JSON.stringify(defaultValue))
-}
-
-/**
- * Finds the names in some texts, looks them up, finds the names in the results, and so on. Returns what it
- * has found for each name, as JSON text. The first entry has an empty name, and holds the texts themselves.
- *
- * For example, the text `${local.a}` leads to the name `local.a`. If the lookup of `local.a` returns
- * `${var.b}`, the result has `var.b` as well.
- */
-export function followReferences(
-  texts: readonly string[],
-  lookUp: (name: string) => Json,
-): ReadonlyMap<string, string> {
-  return collectDependencyJsonByName(texts, lookUp)
 }

@@ -1,3 +1,4 @@
+import { collectDependencyJsonByName } from '../../core/exchange/import/index.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 import type { Json, JsonObject } from '../../core/text/json.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
@@ -5,12 +6,7 @@ import { getAtPath } from '../../core/text/values/tree.ts'
 import { toNormalizedPath } from '../evaluate/index.ts'
 import type { LocatedInstallation } from './installer-files.ts'
 import type { FileSpan } from './installer-places.ts'
-import {
-  type Definition,
-  findModuleSource,
-  followReferences,
-  listDefinitions,
-} from './terraform-definitions.ts'
+import { type Definition, findModuleSource, listDefinitions } from './terraform-definitions.ts'
 import { listIgnoredVarFileDefinitions } from './terraform-var-files.ts'
 
 // We cannot fully evaluate Terraform. This file collects everything on which the unevaluated parts of a
@@ -144,7 +140,9 @@ function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode)
   const isFullyEvaluated = unknowns.length === 0 && otherInputs.every((list) => list.length === 0)
   if (isFullyEvaluated) return ''
 
-  const jsonTextsByName = followReferences(unknowns, (name) => getSourcesOfValue(name, code, scope))
+  const jsonTextsByName = collectDependencyJsonByName(unknowns, (name) =>
+    getSourcesOfValue(name, code, scope),
+  )
   return [...jsonTextsByName.values(), JSON.stringify(otherInputs)].join('\n')
 }
 
@@ -221,7 +219,7 @@ function listInstanceKeys(loopItems: readonly Json[]): readonly Json[] {
  */
 function listUsedNames(code: PartlyEvaluatedCode, scope: ModuleScope): readonly string[] {
   const allTexts = [...code.blockTexts, ...scope.outerCallNames, ...code.unknowns]
-  const jsonTextsByName = followReferences(allTexts, scope.lookUpInFiles)
+  const jsonTextsByName = collectDependencyJsonByName(allTexts, scope.lookUpInFiles)
   return [...jsonTextsByName.keys()]
 }
 
