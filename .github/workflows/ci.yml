@@ -2,8 +2,9 @@ name: CI
 
 on:
   pull_request:
-  # For main, before anything is published.
-  workflow_call:
+  # Not a part of deploy.yml, where it would make the next deployment wait.
+  push:
+    branches: [main]
   # For the pull requests of deploy.yml: those that a workflow opens start no other workflow.
   workflow_dispatch:
 
@@ -32,11 +33,11 @@ jobs:
           node-version: ${{ matrix.node }}
           node-version-file: ${{ matrix.node == '' && '.nvmrc' || '' }}
       - run: npm ci
-      - run: bash scripts/test/tools/install-other-browsers.sh
-      - run: PROMTOOL=$(bash scripts/test/tools/get-promtool.sh) npm run test:alerts
       - run: npm test
+      - run: bash scripts/test/tools/install-other-browsers.sh
       - run: npm run test:exhaustive -- --ci
-  # A new advisory must not keep a fix from being published, so main is audited at night.
+      - run: PROMTOOL=$(bash scripts/test/tools/get-promtool.sh) npm run test:alerts
+  # main is audited by weekly.yml.
   audit:
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-24.04

@@ -17,16 +17,44 @@ concurrency:
 
 jobs:
   test:
-    uses: ./.github/workflows/ci.yml
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+      statuses: write
+    outputs:
+      passed-earlier: ${{ steps.earlier.outputs.passed }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version-file: .nvmrc
+      - id: earlier
+        if: github.event_name == 'schedule'
+        run: bash scripts/workflows/test-status.sh read >> "$GITHUB_OUTPUT"
+        env:
+          GH_TOKEN: ${{ github.token }}
+      # Steps are skipped instead of the job, because GitHub would also skip the jobs that need it.
+      - if: steps.earlier.outputs.passed != 'true'
+        run: npm ci
+      - if: steps.earlier.outputs.passed != 'true'
+        run: npm test
+      - if: steps.earlier.outputs.passed != 'true'
+        run: bash scripts/workflows/test-status.sh record
+        env:
+          GH_TOKEN: ${{ github.token }}
 
   # npm installs the folder `release` of main. Pull requests leave it alone, because two builds of it always conflict.
   release:
     needs: test
-    if: github.ref == 'refs/heads/main'
+    if: github.ref == 'refs/heads/main' && needs.test.outputs.passed-earlier != 'true'
     runs-on: ubuntu-24.04
-    timeout-minutes: 10
+    timeout-minutes: 20
     permissions:
       contents: write
+      statuses: write
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -35,22 +63,20 @@ jobs:
         with:
           node-version-file: .nvmrc
       - run: npm ci
+      # `npm test` leaves out the tests of the built command line.
+      - run: npm run test:unit -- --project=process
       - run: npm run build:release
-      # If main has moved on, the run for that commit builds it.
-      - run: |
-          git add --all release
-          if git diff --cached --quiet; then exit 0; fi
-          gh auth setup-git
-          if [ "$(git ls-remote origin refs/heads/main | cut -f 1)" != "$GITHUB_SHA" ]; then exit 0; fi
-          git -c user.name=github-actions -c user.email=github-actions@users.noreply.github.com commit --message "Rebuild the release of the command line"
-          git push origin HEAD:main
+      - run: bash scripts/workflows/commit-release.sh
         env:
           GH_TOKEN: ${{ github.token }}
 
   build:
     needs: test
     runs-on: ubuntu-24.04
-    timeout-minutes: 15
+    timeout-minutes: 20
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -60,16 +86,29 @@ jobs:
           node-version-file: .nvmrc
       - run: npm ci
       - run: npm run build
-      # If a chart is missing, the published site stays, because links may need that chart. A manual run publishes anyway.
-      - run: |
-          npm run charts -- --repo https://charts.loft.sh --out dist/charts --news news/news.md
-          git add --all src && git diff --cached --binary > news/new-charts.patch
+      - id: charts
+        run: npm run charts -- --repo "$CHART_REPOSITORY" --sources "$CHART_SOURCES" --out dist/charts --news news/news.md
+        timeout-minutes: 10
+        continue-on-error: true
+        env:
+          CHART_REPOSITORY: ${{ vars.CHART_REPOSITORY || 'https://charts.loft.sh' }}
+          CHART_SOURCES: ${{ vars.CHART_SOURCES || 'https://raw.githubusercontent.com/loft-sh' }}
+      # Shared links may need the charts that are already published. Only a manual run may lose them.
+      - if: steps.charts.outcome != 'success'
+        run: |
+          site=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)
+          node --import tsx scripts/workflows/keep-charts.ts "$site" dist/charts
         continue-on-error: ${{ github.event_name == 'workflow_dispatch' }}
+        env:
+          GH_TOKEN: ${{ github.token }}
+      - run: bash scripts/workflows/new-charts.sh save
+        continue-on-error: true
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: news
           path: news
           if-no-files-found: ignore
+        continue-on-error: true
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: dist
@@ -100,26 +139,12 @@ jobs:
       pull-requests: write
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - id: download
-        uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+      # Without new charts, there is no such artifact.
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: news
           path: news
         continue-on-error: true
-      - if: steps.download.outcome == 'success' && hashFiles('news/news.md') != ''
-        run: |
-          versions=$(sed -n 's/^## //p' news/news.md | paste -sd ' ')
-          branch="new-charts-$(echo "$versions" | tr -c 'A-Za-z0-9.\n' '-')"
-          requests=$(gh pr list --head "$branch" --state all --json isCrossRepository --jq 'map(select(.isCrossRepository | not)) | length')
-          if [ "$requests" != 0 ]; then exit 0; fi
-          # The branch exists already if an earlier run could not open its pull request.
-          if ! git ls-remote --exit-code --heads origin "$branch"; then
-            git switch --create "$branch"
-            git apply --index news/new-charts.patch
-            git -c user.name=github-actions -c user.email=github-actions@users.noreply.github.com commit --message "Add chart $versions"
-            git push origin "$branch"
-          fi
-          gh pr create --head "$branch" --title "Add chart $versions" --body-file news/news.md
-          gh workflow run ci.yml --ref "$branch"
+      - run: bash scripts/workflows/new-charts.sh propose
         env:
           GH_TOKEN: ${{ github.token }}

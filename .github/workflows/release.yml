@@ -22,7 +22,15 @@ jobs:
           node-version-file: .nvmrc
       - run: npm ci
       - run: npm run check:release
-      - run: PROMTOOL=$(bash scripts/test/tools/get-promtool.sh) npm run test:alerts
+      # A failure of apt is no fault of the release.
+      - id: promtool
+        run: bash scripts/test/tools/get-promtool.sh
+        timeout-minutes: 5
+        continue-on-error: true
+      - if: steps.promtool.outcome == 'success'
+        run: PROMTOOL=$(bash scripts/test/tools/get-promtool.sh) npm run test:alerts
+      - if: steps.promtool.outcome != 'success'
+        run: echo '::warning::The alerts were not tested, because promtool could not be downloaded.'
       # Also checks the licences, and that what is published can be built again, byte for byte, from the tag.
       - run: npm run test:exhaustive
       - run: npm run package

@@ -10,11 +10,17 @@ import { latestPatches, storeCharts } from './charts/store-charts.ts'
  * `npm run charts -- --repo URL --out FOLDER [--news FILE]`: adds vCluster charts that are newer than the
  * built-in ones to the site's files, so that the page can offer them. Exits with 1 if a chart was skipped.
  *
- *   --news FILE  adds the new versions to the checkout, and writes the output of `add-version` to the file
+ *   --news FILE    adds the new versions to the checkout, and writes the output of `add-version` to the file
+ *   --sources URL  where `--news` finds the files of vCluster's repositories, for images and support dates
  */
 
-const { repo, out, news } = parseArgs({
-  options: { repo: { type: 'string' }, out: { type: 'string' }, news: { type: 'string' } },
+const { repo, out, news, sources } = parseArgs({
+  options: {
+    repo: { type: 'string' },
+    out: { type: 'string' },
+    news: { type: 'string' },
+    sources: { type: 'string', default: 'https://raw.githubusercontent.com/loft-sh' },
+  },
 }).values
 if (!repo || !out) throw new Error('usage: charts --repo URL --out FOLDER [--news FILE]')
 
@@ -26,9 +32,8 @@ console.log(
   `${stored.length} charts stored: ${stored.map(({ version }) => version).join(', ') || 'none are new'}`,
 )
 
-const github = 'https://raw.githubusercontent.com/loft-sh'
-const supportDates = `${github}/vcluster-docs/main/docs/_partials/vcluster_supported_versions.mdx`
-const images = (version: string): string => `${github}/vcluster/v${version}/config/default_extra_values.go`
+const supportDates = `${sources}/vcluster-docs/main/docs/_partials/vcluster_supported_versions.mdx`
+const images = (version: string): string => `${sources}/vcluster/v${version}/config/default_extra_values.go`
 
 /**
  * Downloads a source of facts for an option; without the source, `add-version` keeps the facts that it has.

@@ -1,9 +1,9 @@
-name: Nightly
+name: Weekly
 
 on:
   workflow_dispatch:
   schedule:
-    - cron: '43 1 * * *'
+    - cron: '43 1 * * 0'
 
 permissions:
   contents: read
@@ -12,7 +12,7 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    # Other generated cases every night. To repeat a failure, set SEED to the number of the run.
+    # Other generated cases every week. To repeat a failure, set SEED to the number of the run.
     env:
       SEED: ${{ github.run_number }}
     steps:
