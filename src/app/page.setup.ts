@@ -35,6 +35,10 @@ afterAll(async () => {
 // Monaco needs a real browser. Without it, the page shows plain text, as on phones.
 vi.mock('../editor/load-editor.ts', () => ({ loadEditor: () => new Promise<never>(() => {}) }))
 
+// Since version 25, Node has its own Web Storage, which needs a file and hides that of happy-dom.
+for (const name of ['localStorage', 'sessionStorage'])
+  Object.defineProperty(globalThis, name, { configurable: true, writable: true, value: new Storage() })
+
 // happy-dom has no Web Locks, which determine the owner of a draft.
 Object.defineProperty(navigator, 'locks', {
   configurable: true,
