@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { defineConfig } from 'vitest/config'
+import { buildClockEnv } from './src/testing/clock.setup.ts'
 
 const pages = 'src/**/*.page.test.tsx'
 const processes = '{src,scripts}/**/*.process.test.ts'
@@ -16,8 +17,7 @@ export default defineConfig({
     experimental: { fsModuleCache: true },
     // Failures show whole values.
     chaiConfig: { truncateThreshold: 1000 },
-    // For `npm run generate:test-map`. The projects add their own.
-    setupFiles: process.env['RECORD_COVERAGE'] ? ['scripts/test/runner/coverage.setup.ts'] : [],
+    env: buildClockEnv(),
     benchmark: { include: ['src/**/*.bench.ts'] },
     coverage: {
       include: ['src/**/*.{ts,tsx}'],

@@ -1,8 +1,9 @@
-import { deepEqual } from 'node:assert/strict'
+import { deepEqual, equal } from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { machine } from 'node:os'
 import { resolve } from 'node:path'
 import { onPath } from '../scripts/test/tools/find-browser.ts'
+import { buildClockScript, testDate } from '../src/testing/clock.setup.ts'
 import { serveFolder } from './serve-folder.ts'
 import { BrowserStartError, type OtherBrowser, type Session, withBrowser } from './webdriver.ts'
 
@@ -56,6 +57,7 @@ async function journey(session: Session, url: string): Promise<void> {
     `void (window.errors = [], ['error', 'unhandledrejection'].forEach((type) => addEventListener(type, (event) => errors.push(String(event.message ?? event.reason)))))`,
   )
   await shows(editor, 'highAvailability')
+  equal(await evaluate('new Date().toISOString().slice(0, 10)'), testDate)
   await click('//input[@value="gke"]')
   await shows(editor, 'dynamic-rwo')
   // WebKit's window is too narrow for the step list.
@@ -89,7 +91,12 @@ async function withStartRetries(play: () => Promise<string>, left = 2): Promise<
   }
 }
 
-const site = await serveFolder('dist', '/')
+// WebDriver cannot run a script before the page does, and the policy forbids another inline script.
+const clockScript = buildClockScript(testDate)
+const site = await serveFolder('dist', '/', {
+  change: (file, body) =>
+    file.startsWith('assets/page-') && file.endsWith('.js') ? clockScript + body.toString() : body,
+})
 try {
   for (const [index, browser] of browsers.entries()) {
     const place = { site: site.url, port: 4801 + index }
@@ -100,3 +107,4 @@ try {
 } finally {
   await site.stop()
 }
+if (!browsers.some(({ isInstalled }) => isInstalled)) process.exitCode = 77

@@ -1,4 +1,5 @@
-import { expect, test as base, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test as base } from './clock.ts'
 
 /**
  * The full browser requests the icon again whenever the address changes, also while a test has cut the

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { tryRun } from './try-run.fixture.ts'
 
 // Runs each `console` block of the manual on the files in docs/examples, and compares the output.
@@ -28,10 +28,6 @@ function shortenLike(output: string, shownOutput: string): string {
     .join('(?:.*\\n)*?')
   return new RegExp(`^${pattern}$`).test(output) ? shownOutput : output
 }
-
-// The output says how long each version is supported.
-beforeAll(() => void vi.setSystemTime('2026-12-29'))
-afterAll(() => void vi.useRealTimers())
 
 test('the manual has examples', () => expect(examples.length).toBeGreaterThan(10))
 

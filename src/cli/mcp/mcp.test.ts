@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { Client } from '@modelcontextprotocol/sdk/client/index.js'
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { buildClockEnv } from '../../testing/clock.setup.ts'
 import { lintOptions } from '../lint/options.ts'
 import { renderOptions } from '../operations/render.ts'
 import type { OptionDeclaration, OptionTable } from '../options/table.ts'
@@ -16,6 +17,7 @@ beforeAll(
       new StdioClientTransport({
         command: process.execPath,
         args: ['--import', 'tsx', 'src/cli/terminal.ts', 'mcp'],
+        env: buildClockEnv(),
         cwd: join(import.meta.dirname, '../../..'),
       }),
     ),
