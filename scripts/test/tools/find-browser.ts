@@ -1,5 +1,5 @@
 import { chromium } from '@playwright/test'
-import { execFileSync, spawnSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 
 const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
@@ -35,38 +35,34 @@ export function fullBrowser(): string | null {
 export const installedBrowser = (): string | null =>
   process.env['CHROME_PATH'] || (onPath('chromium-headless-shell') ?? fullBrowser())
 
-const run = (command: string, args: readonly string[]): void =>
-  void execFileSync(command, args, {
-    stdio: 'inherit',
-    env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
-  })
-
-function installFromDebian(): void {
-  const [command, ...rest] = [...(process.getuid?.() === 0 ? [] : ['sudo']), 'apt-get']
-  const install = (name: string): void =>
-    run(command, [...rest, 'install', '-y', '-qq', '--no-install-recommends', name])
-  run(command, [...rest, 'update', '-qq'])
-  try {
-    install('chromium-headless-shell')
-  } catch {
-    // Older releases have only the whole browser.
-    install('chromium')
-  }
+function run(command: string, ...args: readonly string[]): void {
+  spawnSync(command, args, { stdio: 'inherit', env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } })
 }
 
-/** A browser for the tests, which is installed if necessary. Prints what it does. */
-export function ensureBrowser(): string {
-  const found = installedBrowser()
-  if (found) return found
-  if (onPath('apt-get')) {
+/** Playwright's browser may lack system libraries, and Ubuntu's `chromium` may only ask for a snap. */
+const canStart = (path: string): boolean =>
+  process.platform !== 'linux' || spawnSync(path, ['--version']).status === 0
+
+function installBrowser(): void {
+  if (process.getuid?.() === 0 && onPath('apt-get')) {
     console.log('No Chromium or Chrome found: installing one with apt-get')
-    installFromDebian()
-  } else {
-    console.log("No Chromium or Chrome found: installing Playwright's Chromium")
-    run(process.execPath, ['node_modules/@playwright/test/cli.js', 'install', 'chromium'])
+    run('apt-get', 'update', '-qq')
+    run('apt-get', 'install', '-y', '-qq', '--no-install-recommends', 'chromium-headless-shell')
+    if (installedBrowser()) return
   }
-  const installed = installedBrowser()
-  if (!installed)
-    throw new Error('No browser found after the installation. Set CHROME_PATH to Chromium or Chrome.')
-  return installed
+  console.log("No Chromium or Chrome found: installing Playwright's Chromium")
+  run(process.execPath, 'node_modules/@playwright/test/cli.js', 'install', '--no-shell', 'chromium')
+}
+
+/** A browser for the tests, which is installed if necessary, but never with `sudo`. Prints what it does. */
+export function ensureBrowser(): string {
+  if (!installedBrowser()) installBrowser()
+  const browser = installedBrowser()
+  if (browser && canStart(browser)) return browser
+  const cause = browser
+    ? `${browser} does not start. If it lacks system libraries, run "npx playwright install-deps chromium".`
+    : "Playwright's Chromium could not be installed."
+  throw new Error(
+    `${cause}\nInstall Google Chrome or your system's package "chromium", or set CHROME_PATH to one of them.`,
+  )
 }

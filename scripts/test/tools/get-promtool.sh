@@ -5,13 +5,14 @@ command -v promtool && exit
 folder=$(cd "$(dirname "$0")/../../.." && pwd)/node_modules/.cache/promtool
 
 if [ ! -x "$folder/usr/bin/promtool" ]; then
-  mkdir -p "$folder"
+  mkdir -p "$folder/lists/partial"
   cd "$folder"
-  sudo=$([ "$(id -u)" = 0 ] || echo sudo)
-  $sudo apt-get update -qq
+  # With its own package lists, apt needs no root.
+  apt=(apt-get -qq -o "Dir::State::Lists=$folder/lists" -o "Dir::Cache=$folder/lists")
+  "${apt[@]}" update
   # Newer releases have a separate package.
-  apt-get download -qq promtool 2> /dev/null || apt-get download -qq prometheus
+  "${apt[@]}" download promtool 2> /dev/null || "${apt[@]}" download prometheus
   dpkg-deb -x ./*.deb .
-  rm ./*.deb
+  rm -r ./*.deb lists
 fi >&2
 echo "$folder/usr/bin/promtool"
