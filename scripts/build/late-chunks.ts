@@ -10,7 +10,7 @@ const form = {
   values:
     /\/js-yaml\/|src\/core\/(text\/values\/(?!pattern-tree|walk-setting-keys)|revise-text\.|cluster\/footprint\/|text\/go\/(read-yaml|encodings)\.|cluster\/topology\/(workloads|host-manifests)\.)/,
   facts:
-    /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|catalog\/schema-patterns|facts\/(pro-features|restricted-contexts|storage-classes|disruption-budget)|rules\/questions|assumptions\/node-plan)|app\/base\/routing\/open-field|ui\/keep-indentation)\.ts$/,
+    /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|catalog\/schema-patterns|facts\/(pro-features|restricted-contexts|storage-classes)|generators\/disruption-budget|engine\/questions|assumptions\/node-plan)|app\/base\/routing\/open-field|ui\/keep-indentation)\.ts$/,
   'first-steps': /src\/wizard\/steps\/(distro|backing-store|high-availability|scheduling)\/step\.ts$/,
   steps: /src\/wizard\/steps\/field-index\.ts$/,
   choices: /src\/wizard\/actions\/perform\.ts$/,

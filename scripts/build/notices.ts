@@ -122,7 +122,7 @@ export function shippedPackages(root: string, folders: readonly string[] = ['.']
 /** The packages that the sources import, without those of tests and of types. */
 function importedPackages(folder: string): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => /\.(tsx?|css)$/.test(file) && !/\.(test|bench|arbitrary|fixture|setup|d)\.tsx?$/.test(file),
+    (file) => /\.(tsx?|css)$/.test(file) && !/\.(test|arbitrary|fixture|setup|d)\.tsx?$/.test(file),
   )
   const imported = files.flatMap((file) => {
     const text = readFileSync(join(folder, file), 'utf8').replaceAll(

@@ -7,6 +7,7 @@ import { Stryker } from '@stryker-mutator/core'
 import { Instrumenter } from '@stryker-mutator/instrumenter'
 import { areas } from './mutation/areas.ts'
 import { lotOf, rangeOf, wording } from './mutation/sample.ts'
+import { filterByGlobs, listPaths } from './runner/paths.ts'
 import { cores } from './runner/run-steps.ts'
 
 /**
@@ -25,8 +26,9 @@ const leastScore = 0.85
 
 async function mutantsOf(sources: readonly string[]): Promise<readonly Mutant[]> {
   const silent = new Proxy({} as Logger, { get: () => () => false })
-  const files = sources
-    .map((path) => `src/${path}`)
+  const globs = sources.map((glob) => `src/${glob}`)
+  const files = filterByGlobs(listPaths('src'), globs)
+    .filter((path) => path.endsWith('.ts') && !/\.(?:test|fixture|arbitrary|setup|d)\.ts$/.test(path))
     .map((name) => ({ name, content: readFileSync(name, 'utf8'), mutate: true }))
   const { mutants } = await new Instrumenter(silent).instrument(files, {
     plugins: null,

@@ -38,7 +38,7 @@ interface Scan {
 }
 
 const isSource = (file: string): boolean =>
-  /\.tsx?$/.test(file) && !/\.(test|bench|arbitrary|fixture|d)\.tsx?$/.test(file)
+  /\.tsx?$/.test(file) && !/\.(test|arbitrary|fixture|d)\.tsx?$/.test(file)
 
 /** All TypeScript files below a folder, except tests, benchmarks, arbitraries, fixtures and declarations. */
 export const sourcesIn = (folder: string): readonly string[] =>
@@ -140,8 +140,8 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
     data: symptoms,
     keys: ['meaning', 'title', 'outputIfConfirmed', 'warningText', 'text'],
   },
-  { file: 'src/diagnosis/choices', data: symptomChoiceGroups, keys: ['title'] },
-  { file: 'src/core/chart/facts/defects', data: defects, keys: ['title', 'workaround'] },
+  { file: 'src/diagnosis/choices.ts', data: symptomChoiceGroups, keys: ['title'] },
+  { file: 'src/core/chart/facts/defects.ts', data: defects, keys: ['title', 'workaround'] },
   { file: 'src/core/chart/facts', data: proFeatures, keys: ['name', 'freeAlternative'] },
   { file: 'src/wizard/help', data: helpTables, keys: ['title', 'help'] },
   {

@@ -1,5 +1,6 @@
 /** Code that does the main job, or can lose data or leak a secret. Paths are patterns, relative to `src`. */
 interface Area {
+  /** Whole folders where possible, so that a file stays in its area when it is split. */
   readonly sources: readonly string[]
   /** The quickest first, because the first failure ends the run of a mutant. */
   readonly tests: readonly string[]
@@ -16,6 +17,7 @@ export const stepRules = `distro/kubernetes-version distro/kubernetes-tag backin
   backing-store/external-database backing-store/external-etcd backing-store/etcd-deployment
   high-availability/ha high-availability/ha-lease high-availability/etcd-replicas
   high-availability/no-replicas high-availability/coredns-replicas high-availability/budget
+  high-availability/budget-quorum high-availability/sqlite-replicas persistence/claim-templates
   high-availability/budget-values scheduling/antiaffinity scheduling/affinity
   scheduling/affinity-shape scheduling/spread scheduling/spread-shape scheduling/spread-volumes
   scheduling/affinity-selector scheduling/pod-management scheduling/priority-classes scheduling/tolerations
@@ -41,18 +43,12 @@ export const areas: Readonly<Record<string, Area>> = {
   restores: {
     sources: modules(
       'core/operate/runbook/stores',
-      'etcd etcd-members database snapshots volumes snapshot-cli',
+      'etcd etcd-members *database snapshot* *volumes helper-pod',
     ),
     tests: within('core/operate/runbook/stores', 'snapshots etcd volumes *.contract backup-job'),
   },
   plans: {
-    sources: modules(
-      'core/operate/plan',
-      `plan preparations backups automation upgrades upgrade-steps effect-steps recovery-steps without-host
-      automatic-corrections upgrade-sequence change-steps cli-version licence-and-warning-steps main-step
-      step-ids synced-copies previous-release restore-step kubernetes-after-chart step-preparations
-      reapply-commands second-installation effect-step-blocks`,
-    ),
+    sources: ['core/operate/plan/**'],
     tests: within(
       'core/operate/plan',
       `upgrades automation effect-steps preparations recovery-steps files.contract findings.contract
@@ -61,10 +57,7 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   fleets: {
     sources: [
-      ...modules(
-        'core/exchange/installers/fleet',
-        'cluster-files etcd-advice index loop pull-request-workflow split steps writer',
-      ),
+      'core/exchange/installers/fleet/**',
       ...modules(
         'core/exchange/installers',
         'argo-cd/application-set argo-cd/named-fleet argo-cd/pull-requests flux/fleet terraform/fleet',
@@ -73,13 +66,7 @@ export const areas: Readonly<Record<string, Area>> = {
     tests: ['core/exchange/installers/fleet/*', 'wizard/actions/fleet*', 'wizard/delivery/deliver.contract'],
   },
   redaction: {
-    sources: modules(
-      'core/cluster/secrets',
-      `redact possible-secrets in-text in-comments in-diffs read-structure walk names plain-text addresses
-      data-sources logins parameters arguments quoted spans search-values filter-values safe-values
-      marked-scalars scalar-styles outermost-braces outline-structure text-node unusual-logins within-word
-      judge-parameter safe-value-patterns outline-scalar`,
-    ),
+    sources: ['core/cluster/secrets/**'],
     tests: [
       ...within('core/cluster/secrets', 'names parts in-text *'),
       'wizard/actions/no-password.contract',
@@ -91,10 +78,7 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   form: {
     sources: [
-      ...modules(
-        'wizard/actions',
-        'perform change-answer rebase update-set-ups saved-answers saved-values restore-conflicts',
-      ),
+      'wizard/actions/**',
       ...modules(
         'wizard/steps',
         `start/purpose distro/distribution distro/version backing-store/choice backing-store/with-store
@@ -116,7 +100,7 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   downloads: {
     sources: [
-      ...modules('wizard/delivery', 'deliver file-notes guides secret-references secrets secret-decision'),
+      'wizard/delivery/**',
       ...modules('core/exchange/installers', 'argo-cd/files flux/files terraform/files'),
       ...modules('core/text/values', 'file-header legacy-file-header'),
     ],
@@ -130,11 +114,7 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   summary: {
     sources: [
-      ...modules(
-        'wizard/summary',
-        `differences installation-rows keep-secrets markdown replay settings summarise replay-lens-fields
-      answer-rows step-rows`,
-      ),
+      'wizard/summary/**',
       ...modules('wizard/steps', 'summaries summarised-settings placement-summary'),
     ],
     tests: [
@@ -144,38 +124,22 @@ export const areas: Readonly<Record<string, Area>> = {
     ],
   },
   links: {
-    sources: modules(
-      'core/exchange/share',
-      'index address bytes contents passages stored-keys redact-for-link omission-comments',
-    ),
+    sources: ['core/exchange/share/**'],
     tests: ['core/exchange/share/*'],
   },
   templates: {
-    sources: modules(
-      'core/chart/render',
-      `context v0.20 v0.24 v0.30 v0.36 templates/statefulset templates/container templates/volumes
-      templates/etcd templates/services templates/network-policies templates/rbac templates/helm-idioms
-      templates/plugins templates/value-validators templates/metadata templates/monitoring
-      templates/conditions`,
-    ),
+    sources: ['core/chart/render/**'],
     tests: [
       'core/chart/render/templates/*',
       ...within('core/chart', 'render/context services.contract policies.contract corpus/corpus'),
     ],
   },
   'write-back': {
-    sources: modules(
-      'repositories/edit',
-      'write-back apply-edits choose-edits find-source line-edits values-places relatives safe-places',
-    ),
+    sources: ['repositories/edit/**'],
     tests: ['repositories/edit/*', 'wizard/delivery/second-change.contract'],
   },
   origins: {
-    sources: modules(
-      'core/chart/origins',
-      `origins trace joint-causes compare pair-items trial-values scalar-marks origin-comments
-      yaml-line-paths reset-trials`,
-    ),
+    sources: ['core/chart/origins/**'],
     tests: ['core/chart/origins/*'],
   },
 }

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { posix } from 'node:path'
+import { listPaths } from './paths.ts'
 
 /** The text of each source file, by its path from the root of the repository. */
 export type Sources = ReadonlyMap<string, string>
@@ -14,11 +15,7 @@ export interface Import {
 }
 
 export function readSources(): Sources {
-  const paths = ['src', 'scripts'].flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((name) => /(?<!\.d)\.tsx?$/.test(name))
-      .map((name) => `${folder}/${name.replaceAll('\\', '/')}`),
-  )
+  const paths = listPaths('src', 'scripts').filter((path) => /(?<!\.d)\.tsx?$/.test(path))
   return new Map(paths.map((path) => [path, readFileSync(path, 'utf8')]))
 }
 

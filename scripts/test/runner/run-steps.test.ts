@@ -18,5 +18,11 @@ test('a step fails with its exit code, even if its report has no failure', async
   expect(await failures(steps, 50_000)).toEqual({ good: 0, bad: 1, crash: 1 })
 })
 
+test('a step that exits with 77 is skipped, and neither passes nor fails', async () => {
+  using _ = vi.spyOn(console, 'log').mockReturnValue()
+  const tallies = await runSteps([step('absent', 'process.exit(77)')], 50_000)
+  expect(tallies.get('absent')).toEqual({ passed: 0, failed: 0, skipped: 1 })
+})
+
 test('an endless loop is stopped, and fails', async () =>
   expect(await failures([step('loop', 'for (;;);', { count })], 100)).toEqual({ loop: 1 }))

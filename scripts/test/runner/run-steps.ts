@@ -16,7 +16,11 @@ export interface Step {
 export interface Tally {
   readonly passed: number
   readonly failed: number
+  readonly skipped?: number
 }
+
+/** The exit code of a step that lacks a program to test with, as in Automake. */
+const skippedStatus = 77
 
 export const cores = availableParallelism()
 
@@ -38,6 +42,7 @@ async function run(step: Step, timeout: number): Promise<Tally> {
   const title = `== ${step.name}: ${child.killed ? 'stopped after ' : ''}${seconds} s`
   console.log(`\n${title}\n${Buffer.concat(printed).toString()}`.trimEnd())
   if (child.killed) return { passed: 0, failed: 1 }
+  if (status === skippedStatus) return { passed: 0, failed: 0, skipped: 1 }
   const tally = step.count?.() ?? { passed: status === 0 ? 1 : 0, failed: 0 }
   return status === 0 || tally.failed > 0 ? tally : { ...tally, failed: 1 }
 }

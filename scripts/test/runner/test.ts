@@ -4,12 +4,12 @@ import { affectedTests, changedFiles } from './affected-tests.ts'
 import { readSources } from './imports.ts'
 import { findPromtool, isAboutAlerts } from './promtool.ts'
 import { cores, runSteps, type Step, type Tally } from './run-steps.ts'
-import { parseTestMap, testMapFile } from './test-map.ts'
-import { laterTestsInCi, usualTests } from './tiers.ts'
+import { isTest, laterTestsInCi, usualTests } from './tiers.ts'
 
 /**
  * Runs one of the three tiers of checks; CONTRIBUTING.md describes them. The last line is
- * `N passed, N failed`, where a check without separate cases, such as the linter, counts as one.
+ * `N passed, N failed`, where a check without separate cases, such as the linter, counts as one. If a
+ * step could not run, `, N skipped` follows.
  */
 
 const flag = { type: 'boolean' } as const
@@ -124,10 +124,15 @@ function ofChange(changed: readonly string[]): readonly Step[] {
   const code = changed.filter(
     (path) => /\.tsx?$/.test(path) && !path.startsWith('release/') && existsSync(path),
   )
-  const selection = affectedTests(changed, sources, parseTestMap(readFileSync(testMapFile, 'utf8')))
-  notes.push(...selection.notes)
+  const tests = affectedTests(changed, sources)
+  const { length } = [...sources.keys()].filter(isTest)
+  notes.push(
+    `Chosen for this change: ${tests.length} of ${length} test files (npm run test:unit runs all).`,
+    'Not run: the whole browser suite (npm run test:browser).',
+  )
   return [
-    vitest(selection.tests),
+    // Without files, Vitest would run all tests.
+    ...(tests.length > 0 ? [vitest(tests)] : []),
     ...(changed.some(isAboutAlerts) ? alerts() : []),
     ...(code.some((path) => path.startsWith('src/editor/')) ? editorJourneys : []),
     unused,
@@ -153,8 +158,10 @@ process.env['TEST_DEPTH'] = isExhaustive ? 'full' : 'normal'
 process.env['GOGC'] = '400'
 const tallies = await runSteps(stepsToRun(), (isExhaustive ? 60 : 20) * 60_000)
 for (const note of notes) console.log(note)
+for (const [name, tally] of tallies) if (tally.skipped) console.log(`SKIPPED ${name}`)
 for (const [name, { failed }] of tallies) if (failed > 0) console.log(`FAILED ${name}: ${failed}`)
 const sum = (key: keyof Tally): number =>
-  [...tallies.values()].reduce((total, tally) => total + tally[key], 0)
-console.log(`${sum('passed')} passed, ${sum('failed')} failed`)
+  [...tallies.values()].reduce((total, tally) => total + (tally[key] ?? 0), 0)
+const skipped = sum('skipped') > 0 ? `, ${sum('skipped')} skipped` : ''
+console.log(`${sum('passed')} passed, ${sum('failed')} failed${skipped}`)
 process.exitCode = sum('failed') > 0 ? 1 : 0
