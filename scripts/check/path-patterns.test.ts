@@ -37,7 +37,7 @@ function findGlobs(text: string): readonly string[] {
   return [...found].map(([, glob = '']) => glob.replace(/[./]+$/, ''))
 }
 
-/** Regular expressions that name one of our folders or a kind of source file. With quotes, they match code. */
+/** Expressions that name one of our folders or a kind of source file. With quotes, they match code. */
 function findExpressions(node: Node): readonly RegExp[] {
   const { pattern = '' } = (node['regex'] ?? {}) as { pattern?: string }
   if (/\b(?:src|scripts|e2e)\\\/[\w(]|\\\.(?:tsx?|test)\b/.test(pattern) && !/['"]/.test(pattern))
