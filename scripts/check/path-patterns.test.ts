@@ -51,7 +51,10 @@ function findDeadPatterns(file: string, text: string): readonly string[] {
   const expressions = file.endsWith('.ts')
     ? findExpressions(parseSync(file, text).program as unknown as Node)
     : []
-  return [...findGlobs(text).filter(isDeadGlob), ...expressions.filter((one) => !isAlive(one)).map(String)]
+  return [
+    ...findGlobs(text).filter(isDeadGlob),
+    ...expressions.filter((pattern) => !isAlive(pattern)).map(String),
+  ]
 }
 
 test('every path pattern in scripts, workflows and configuration matches a file', () => {
