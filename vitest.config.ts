@@ -18,7 +18,6 @@ export default defineConfig({
     // Failures show whole values.
     chaiConfig: { truncateThreshold: 1000 },
     env: buildClockEnv(),
-    benchmark: { include: ['src/**/*.bench.ts'] },
     coverage: {
       include: ['src/**/*.{ts,tsx}'],
       exclude: ['**/*.{test,bench,arbitrary,fixture,setup,d}.{ts,tsx}', 'src/i18n/*/**'],

@@ -2,6 +2,7 @@ import { deepEqual, equal } from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { machine } from 'node:os'
 import { resolve } from 'node:path'
+import { skippedStatus } from '../scripts/test/runner/run-steps.ts'
 import { onPath } from '../scripts/test/tools/find-browser.ts'
 import { buildClockScript, testDate } from '../src/testing/clock.setup.ts'
 import { serveFolder } from './serve-folder.ts'
@@ -107,4 +108,4 @@ try {
 } finally {
   await site.stop()
 }
-if (!browsers.some(({ isInstalled }) => isInstalled)) process.exitCode = 77
+if (!browsers.some(({ isInstalled }) => isInstalled)) process.exitCode = skippedStatus

@@ -20,7 +20,7 @@ export interface Tally {
 }
 
 /** The exit code of a step that lacks a program to test with, as in Automake. */
-const skippedStatus = 77
+export const skippedStatus = 77
 
 export const cores = availableParallelism()
 

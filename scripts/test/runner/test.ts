@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { parseArgs } from 'node:util'
+import { buildClockEnv } from '../../../src/testing/clock.setup.ts'
 import { affectedTests, changedFiles } from './affected-tests.ts'
 import { readSources } from './imports.ts'
 import { findPromtool, isAboutAlerts } from './promtool.ts'
@@ -153,6 +154,8 @@ function stepsToRun(): readonly Step[] {
 rmSync('.tmp', { recursive: true, force: true })
 mkdirSync('.tmp')
 process.env['TEST_DEPTH'] = isExhaustive ? 'full' : 'normal'
+// Also for the build, which prerenders the verdict of its day.
+Object.assign(process.env, buildClockEnv())
 // The type checker and the linter are Go programs, which otherwise spend a quarter of their time collecting
 // garbage.
 process.env['GOGC'] = '400'
