@@ -1,6 +1,7 @@
 import type { TextSpan } from '../core/index.ts'
 import type { Completion, Hover } from '../core/checks/language/index.ts'
 import type { Editor } from './create-editor.ts'
+import { interceptPaste, type PasteHandler } from './intercept-paste.ts'
 import { monaco } from './monaco.ts'
 import { formatHoverMarkdown } from './text.ts'
 
@@ -105,6 +106,7 @@ export interface LanguageService {
   readonly hover: (text: string, offset: number, signal: AbortSignal) => Promise<Hover | null>
   /** A link at the end of each hover; null for none. */
   readonly hoverAction: (hover: Hover) => { readonly title: string; readonly run: () => void } | null
+  readonly paste: PasteHandler
   readonly fixes: (
     text: string,
     lines: { readonly first: number; readonly last: number },
@@ -141,6 +143,7 @@ export function registerLanguage(editor: Editor, service: LanguageService): () =
   const editorModel = editor.getModel()
   const { languages } = monaco
   const disposables = [
+    interceptPaste(editor, service.paste),
     languages.registerCompletionItemProvider(
       monacoLanguageId,
       createCompletionProvider(editorModel, service),

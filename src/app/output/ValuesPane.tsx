@@ -12,6 +12,8 @@ import { useRegisterTabText } from './CopyAndDownloadButtons.tsx'
 import { markNextChangeAsTyped, useEditorHighlight } from './follow-form.ts'
 import { generatedManifestPattern } from './generated-manifest-pattern.ts'
 import { messages } from './messages.ts'
+import { LazyPart } from '../base/components/LazyPart.tsx'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 import { TextPane } from './TextPane.tsx'
 import styles from './ValuesPane.module.css'
 import { listFleetNames, useShownMemberState, useShownMemberName } from '../base/state/shown-cluster.ts'
@@ -29,6 +31,7 @@ interface FooterProps {
 }
 
 const ValuesEditor = lazy(() => loadEditor(() => import('../language/ValuesEditor.tsx')))
+const PasteNotice = createLazyComponent(() => import('../language/PasteNotice.tsx'), { fallback: null })
 
 /** Undo and redo first write pending keystrokes to the config, so that the history includes them. */
 const editCallbacks = {
@@ -101,6 +104,7 @@ function EditableValues(): React.JSX.Element {
         />
       </div>
       {isTextComputed && text === '' && <p className={styles['note']}>{messages.fileIsEmpty()}</p>}
+      <LazyPart shouldHideInlineError>{isTextComputed && <PasteNotice />}</LazyPart>
       <WrapperChartHint />
       <Footer pathLabel={pathLabel} removalExtent={removalExtent} />
     </div>

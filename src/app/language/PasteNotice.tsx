@@ -1,0 +1,45 @@
+import { useEffect } from 'react'
+import { t } from '../../i18n/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { useWizard } from '../base/state/store.ts'
+import { pasteAsText, tryMergePaste, undoMerge, useLastMerge } from './paste-snippet.ts'
+import styles from './PasteNotice.module.css'
+
+/** Says what a merged paste has changed, until the next edit. It also merges what is pasted on a phone. */
+export default function PasteNotice(): React.JSX.Element {
+  const lastMerge = useLastMerge()
+  const merge = useWizard(({ config }) => (config === lastMerge?.config ? lastMerge : null))
+  useEffect(() => {
+    document.addEventListener('paste', handlePlainEditorPaste)
+    return () => document.removeEventListener('paste', handlePlainEditorPaste)
+  }, [])
+  const takeBack = (action: typeof undoMerge): void => {
+    if (merge) action(merge)
+    // The button disappears, and the focus with it.
+    document.querySelector<HTMLElement>('[data-values-editor] [aria-label^="values.yaml"]')?.focus()
+  }
+  return (
+    <div className={merge ? styles['notice'] : undefined} data-testid="paste-notice">
+      <div aria-live="polite" className={styles['sentence']}>
+        {merge && (
+          <>
+            <strong>{t`Merged into your file.`}</strong> {merge.sentence}
+          </>
+        )}
+      </div>
+      {merge?.canUndo && <Button onClick={() => takeBack(undoMerge)}>{t`Undo`}</Button>}
+      {merge && <Button onClick={() => takeBack(pasteAsText)}>{t`Paste as text`}</Button>}
+    </div>
+  )
+}
+
+function handlePlainEditorPaste(event: ClipboardEvent): void {
+  const { target } = event
+  if (!(target instanceof HTMLTextAreaElement)) return
+  if (!target.closest('[data-values-editor]') || target.closest('.monaco-editor')) return
+  const text = target.value.replace(/^\ufeff/, '')
+  const toOffset = (position: number): number => Math.max(0, position - (target.value.length - text.length))
+  const snippet = event.clipboardData?.getData('text/plain') ?? ''
+  const paste = { text, start: toOffset(target.selectionStart), end: toOffset(target.selectionEnd), snippet }
+  if (tryMergePaste(paste)) event.preventDefault()
+}

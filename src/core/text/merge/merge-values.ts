@@ -1,0 +1,91 @@
+import {
+  asList,
+  isObject,
+  type Json,
+  type JsonArray,
+  type JsonObject,
+  type Path,
+  setOwnProperty,
+} from '../json.ts'
+import { findYamlNode, type YamlNode } from '../values/nodes.ts'
+import { diffValues, getAtPath, isSameJson, type PathChange } from '../values/tree.ts'
+
+// What two blocks of values mean together. Unlike Helm, this joins lists whose items can be told apart.
+
+const flagNamePattern = /^--?[A-Za-z][^=\s]*/
+
+/** Returns `--v` for `--v=2`, the name of a named item, and an empty string for anything else. */
+export function identifyItem(item: Json | undefined): string {
+  if (typeof item === 'string') return flagNamePattern.exec(item)?.[0] ?? ''
+  const name = getAtPath(item, ['name']) ?? getAtPath(item, ['metadata', 'name'])
+  if (typeof name !== 'string') return ''
+  // One volume can be mounted in several places.
+  const mountPath = getAtPath(item, ['mountPath'])
+  return typeof mountPath === 'string' ? `${name}:${mountPath}` : name
+}
+
+export function isJoinableList(value: Json | undefined): value is JsonArray {
+  const items = asList(value)
+  return items.length > 0 && items.every((item) => identifyItem(item) !== '')
+}
+
+/** A flag such as `--service-account-issuer` may occur several times. */
+function groupItems(items: JsonArray): ReadonlyMap<string, JsonArray> {
+  const groups = new Map<string, Json[]>()
+  for (const item of items) {
+    const id = identifyItem(item)
+    const group = groups.get(id) ?? []
+    group.push(item)
+    groups.set(id, group)
+  }
+  return groups
+}
+
+/**
+ * Merges maps, joins lists of flags and of named items, and otherwise takes the later value.
+ * @param laterNode tells a key with nothing below it, which changes nothing, from a written `null`
+ */
+export function mergeValues(earlier: Json | undefined, later: Json, laterNode: YamlNode | null): Json {
+  if (earlier === undefined) return later
+  if (later === null && laterNode?.kind === 'empty') return earlier
+  if (isJoinableList(earlier) && isJoinableList(later)) return joinLists(earlier, later)
+  if (!isObject(earlier) || !isObject(later)) return later
+  const merged = { ...earlier }
+  for (const [key, value] of Object.entries(later)) {
+    const node = laterNode && findYamlNode(laterNode, [key])
+    setOwnProperty(merged, key, mergeValues(getAtPath(earlier, [key]), value, node))
+  }
+  return merged
+}
+
+/** An item is replaced as a whole: a variable with both `value` and `valueFrom` would be invalid. */
+function joinLists(earlier: JsonArray, later: JsonArray): JsonArray {
+  const laterGroups = groupItems(later)
+  const seenIds = new Set<string>()
+  const updated = earlier.flatMap((item) => {
+    const id = identifyItem(item)
+    const replacements = laterGroups.get(id)
+    if (!replacements) return [item]
+    if (seenIds.has(id)) return []
+    seenIds.add(id)
+    return replacements
+  })
+  return [...updated, ...later.filter((item) => !seenIds.has(identifyItem(item)))]
+}
+
+/** Like `diffValues`, but each item of a joined list is a setting, whose path ends with its name. */
+export function listMergeChanges(oldValues: JsonObject, newValues: JsonObject): readonly PathChange[] {
+  return diffValues(oldValues, newValues).flatMap((change) => {
+    const { path, before, after } = change
+    const isJoined = isJoinableList(after) && (before === undefined || isJoinableList(before))
+    return isJoined ? listItemChanges(path, asList(before), after) : [change]
+  })
+}
+
+function listItemChanges(path: Path, oldItems: JsonArray, newItems: JsonArray): readonly PathChange[] {
+  const oldGroups = groupItems(oldItems)
+  const newGroups = groupItems(newItems)
+  return [...new Set([...oldGroups.keys(), ...newGroups.keys()])]
+    .map((id) => ({ path: [...path, id], before: oldGroups.get(id), after: newGroups.get(id) }))
+    .filter(({ before, after }) => !isSameJson(before, after))
+}
