@@ -6,7 +6,8 @@ import type { Plugin, Rolldown } from 'vite'
  * task of its own: they are cut to take a slow phone about 50 ms.
  */
 const form = {
-  'screen-imports': /src\/app\/shell\/screen-imports\.ts$/,
+  'screen-imports':
+    /src\/app\/(shell\/(screen-imports|Dialogs|StatusAnnouncer)|base\/(components\/scroll-anchor|loading\/load-team-rules))\.tsx?$/,
   values:
     /\/js-yaml\/|src\/core\/(text\/values\/(?!pattern-tree|walk-setting-keys)|revise-text\.|cluster\/footprint\/|text\/go\/(read-yaml|encodings)\.|cluster\/topology\/(workloads|host-manifests)\.)/,
   facts:

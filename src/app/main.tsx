@@ -12,7 +12,7 @@ import { preloadStepStatus } from './shell/Steps.tsx'
 import { App } from './shell/App.tsx'
 import { waitForFormChunks, waitForRuleChunks } from './base/loading/first-paint.ts'
 import { loadRulesAndTemplates } from './base/state/store.ts'
-import { loadTeamRules } from './base/loading/load-team-rules.ts'
+import { loadScrollAnchoring } from './base/components/hold-place.ts'
 import { loadActionsModule } from './base/state/dispatch.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
 
@@ -34,6 +34,7 @@ function startPage(): void {
   // The following phases begin in this order once the code of the form is downloaded, and then run
   // concurrently. Each calls `waitForFormChunks` itself, because each call resolves in a task of its own.
   // That lets the browser handle input between the phases.
+  void waitForFormChunks().then(loadScrollAnchoring).catch(reportLoadFailure)
   void waitForFormChunks().then(loadActionsModule).catch(reportLoadFailure)
   const checksStartedPromise = waitForFormChunks().then(loadAndStartChecks).catch(reportLoadFailure)
   void waitForFormChunks().then(LazyStepPage.preload).catch(reportLoadFailure)
@@ -87,7 +88,7 @@ async function loadAndStartChecks(): Promise<void> {
   const prerequisiteLoaders = [
     waitForRuleChunks,
     waitForRemainingTranslations,
-    loadTeamRules,
+    async () => (await import('./base/loading/load-team-rules.ts')).loadTeamRules(),
     preloadDiagram,
     preloadStepStatus,
   ]

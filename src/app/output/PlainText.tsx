@@ -1,7 +1,6 @@
-import { memo, useEffect, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import type { CodePaneProps, EditorMarker, LineRequest } from '../../editor/CodePane.tsx'
-import { splitCodeLine } from '../../ui/code-line.ts'
-import { buildHangingIndentStyle } from '../../ui/hanging-indent.ts'
+import { PlainLine, splitLines, type UnderlineSeverity } from './PlainLine.tsx'
 import styles from './PlainText.module.css'
 
 // A read-only substitute for the code editor, with the same decorations. It is shown until the editor has
@@ -22,23 +21,6 @@ export interface PlainTextProps extends Pick<
   readonly renderLineSuffix?: (lineNumber: number) => React.ReactNode
 }
 
-type UnderlineSeverity = 'error' | 'warning'
-
-interface LineProps {
-  readonly lineNumber: number
-  readonly text: string
-  readonly isHighlighted: boolean
-  readonly hasMarginBar: boolean
-  readonly hasRemovalBelow: boolean | undefined
-  readonly suffix: React.ReactNode
-  /** If defined, this is shown in the margin instead of the line number. */
-  readonly marginLabel: number | string | undefined
-  readonly severity: UnderlineSeverity | undefined
-}
-
-const lineBreakPattern = /\r?\n/
-const finalLineBreakPattern = /\r?\n$/
-
 const lineStepsByKey: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 }
 
 /** A line that is scrolled to the top keeps this many lines above it. */
@@ -53,15 +35,17 @@ export function PlainText(props: PlainTextProps): React.JSX.Element {
   const highlightedLines = new Set(props.highlightedLines)
   const marginBarLines = new Set(props.marginBarLines)
   const severitiesByLine = findSeveritiesByLine(props.markers ?? [])
-  const lineTexts = text.replace(finalLineBreakPattern, '').split(lineBreakPattern)
+  const lineTexts = splitLines(text)
   const cursorHandlers = createCursorHandlers(props, lineTexts.length)
+  const lastNumber = customLineNumbers?.findLast((number) => number !== null) ?? lineTexts.length
+  const marginStyle = { '--digits': String(lastNumber).length } as React.CSSProperties
 
   function renderLine(lineText: string, index: number): React.JSX.Element {
     const lineNumber = index + 1
     // With custom numbers, a line that has none gets an empty margin.
     const marginLabel = customLineNumbers ? (customLineNumbers[index] ?? '') : undefined
     return (
-      <Line
+      <PlainLine
         key={lineNumber}
         lineNumber={lineNumber}
         text={lineText}
@@ -79,7 +63,7 @@ export function PlainText(props: PlainTextProps): React.JSX.Element {
     // Scrollable text must be focusable with the keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <section ref={frameRef} className={styles['frame']} aria-label={label} tabIndex={0} {...cursorHandlers}>
-      <pre className={styles['text']} data-testid="plain-text">
+      <pre className={styles['text']} data-testid="plain-text" style={marginStyle}>
         {lineTexts.map(renderLine)}
       </pre>
     </section>
@@ -141,27 +125,3 @@ function scrollToLine(frame: HTMLElement, request: LineRequest): void {
   const isTooLow = distanceFromTopPx > frame.clientHeight - 2 * marginPx
   if (isTooHigh || isTooLow) frame.scrollTop = lineElement.offsetTop - frame.clientHeight / 2
 }
-
-const Line = memo(function Line(props: LineProps): React.JSX.Element {
-  const { indent, key: yamlKey, rest, isComment } = splitCodeLine(props.text)
-  // React omits an attribute that is undefined, but would write `false` as text.
-  return (
-    <span
-      className={styles['line']}
-      data-line={props.lineNumber}
-      data-number={props.marginLabel}
-      data-barred={props.hasMarginBar || undefined}
-      data-marked={props.isHighlighted || undefined}
-      data-gap={props.hasRemovalBelow || undefined}
-      style={buildHangingIndentStyle(props.text)}
-    >
-      {indent}
-      <span className={isComment ? styles['comment'] : undefined} data-severity={props.severity}>
-        {yamlKey && <span className={styles['key']}>{yamlKey}</span>}
-        {rest}
-      </span>
-      {props.suffix}
-      {'\n'}
-    </span>
-  )
-})

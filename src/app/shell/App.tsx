@@ -21,14 +21,13 @@ import { StartStep } from '../start/StartStep.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import styles from './App.module.css'
-import { Dialogs } from './Dialogs.tsx'
 import { reportFirstPaint } from '../base/loading/first-paint.ts'
 import { messages } from './messages.ts'
 import { Page } from '../base/components/Page.tsx'
 import { PhoneBar, StepFooter } from './StepFooter.tsx'
 import { StepList } from './Steps.tsx'
 import { type Task, TopBar } from './TopBar.tsx'
-import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
+import { busyPlaceholder, createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
 import {
   LazyChanges,
   LazyClusters,
@@ -43,11 +42,13 @@ import {
   preloadLinkedView,
   troubleshootViewId,
 } from './lazy-views.ts'
-import { StatusAnnouncer } from './StatusAnnouncer.tsx'
 import { useGlobalShortcuts } from './use-global-shortcuts.ts'
 
 // The root component. It shows the top bar and one of three tasks: Configure, Open existing or Troubleshoot.
 // Each task consists of views, such as the steps of the form, and the URL selects one by its ID: `#findings`.
+
+const Dialogs = createComponentLoadedAfterPaint(() => import('./Dialogs.tsx'))
+const StatusAnnouncer = createComponentLoadedAfterPaint(() => import('./StatusAnnouncer.tsx'))
 
 const stepIds = wizardStepOutlines.map((step) => step.id)
 
@@ -86,7 +87,9 @@ export function App({ onShown }: AppProps): React.JSX.Element {
         {messages.skipToForm()}
       </a>
       <TopBar currentTask={task} lastStepId={lastStepId} />
-      <Dialogs />
+      <LazyPart shouldHideInlineError>
+        <Dialogs />
+      </LazyPart>
       {task === 'configure' ? (
         <ConfigureLayout viewId={viewId} lastStepId={lastStepId} />
       ) : (
@@ -157,7 +160,9 @@ function ConfigureLayout({ viewId: viewIdInUrl, lastStepId }: ConfigureViewProps
         <OutputColumn layout={outputLayout} isMainRegion={isFormHidden} />
       </div>
       <PhoneBar viewId={viewId} lastStepId={lastStepId} />
-      <StatusAnnouncer />
+      <LazyPart shouldHideInlineError>
+        <StatusAnnouncer />
+      </LazyPart>
     </OnExportContext>
   )
 }

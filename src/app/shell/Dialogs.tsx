@@ -22,7 +22,7 @@ const ShareDialog = createLazyComponent(() => importScreen('shareDialog'), showN
 const TeamDialog = createLazyComponent(() => importScreen('teamDialog'), showNothingWhileLoading)
 
 /** Shows the dialog that is open, if any. The code of each dialog is loaded on first use. */
-export function Dialogs(): React.JSX.Element {
+export default function Dialogs(): React.JSX.Element {
   const dialog = useDialog()
   return (
     // If a dialog fails to load, there is no place for an inline error. A notice of the page reports it

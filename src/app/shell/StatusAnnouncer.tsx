@@ -9,7 +9,7 @@ const announcementDelayMs = 900
 const maxAnnouncedProblems = 2
 
 /** Announces to screen readers when the configuration's status changes, together with the new problems. */
-export function StatusAnnouncer(): React.JSX.Element {
+export default function StatusAnnouncer(): React.JSX.Element {
   const { title: readinessTitle, state: readinessState } = useReadiness()
   const problems = useProblemMessages()
   const [announcement, setAnnouncement] = useState('')
