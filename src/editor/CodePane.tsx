@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import { type FoldRange, carryOverFolds, findVisibleLine } from './fold-ranges.ts'
 import {
   createEditor,
@@ -71,6 +71,8 @@ export interface CodePaneProps {
 export default function CodePane(props: CodePaneProps): React.JSX.Element {
   const { container, editor } = useMonacoEditor(props)
   useDisplayProps(editor, props)
+  // By itself, Monaco would draw the first lines in a later frame.
+  useEffect(() => editor?.render(), [editor])
   return <div ref={container} style={{ position: 'absolute', inset: 0 }} data-testid="code-pane" />
 }
 
@@ -90,7 +92,9 @@ function useMonacoEditor(props: CodePaneProps) {
   const undo = useEffectEvent(() => props.editCallbacks?.onUndo())
   const redo = useEffectEvent(() => props.editCallbacks?.onRedo())
 
-  useEffect(() => {
+  // State that a layout effect sets is rendered, with its effects, before the next paint. So the editor
+  // replaces the plain text without an empty frame between them.
+  useLayoutEffect(() => {
     if (!container.current) return undefined
     const newEditor = createEditor(container.current, { label: props.label, canWrite })
     const model = newEditor.getModel()

@@ -1,10 +1,12 @@
-import { Button, joinClassNames } from '../../ui/Button.tsx'
+import { t } from '../../i18n/index.ts'
+import { Button, IconButton, joinClassNames } from '../../ui/Button.tsx'
 import { StatusText } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { handleEditorTextChange } from '../base/state/edit-values.ts'
 import { type FileProblem, useValuesFileProblem } from './file-problem.ts'
 import type { DiagramHeadline } from './headline.ts'
 import { messages } from './messages.ts'
+import { setPictureFolded, useIsPictureFolded } from './picture-fold.ts'
 import styles from './Picture.module.css'
 import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
 
@@ -28,11 +30,25 @@ interface DiagramFrameProps {
 export function DiagramFrame(props: DiagramFrameProps): React.JSX.Element {
   const { headline, headlineButton, isStale, isBusy, failureDetail, footer, children } = props
   const fileProblem = useValuesFileProblem()
+  const isFolded = useIsPictureFolded()
   const isSimulatingFailure = failureDetail !== ''
   const visibleFooter = isSimulatingFailure ? null : footer
   return (
-    <section className={styles['picture']} aria-label={messages.diagramLabel()} aria-busy={isBusy}>
+    <section
+      className={styles['picture']}
+      aria-label={messages.diagramLabel()}
+      aria-busy={isBusy}
+      data-folded={isFolded}
+      data-unparsable={fileProblem?.isUnparsable}
+    >
       <div className={styles['head']}>
+        <IconButton
+          className={styles['toggle']}
+          icon="chevron-down"
+          label={t`Show the picture`}
+          aria-expanded={!isFolded}
+          onClick={() => setPictureFolded(!isFolded)}
+        />
         {fileProblem ? (
           <FileProblemHeadline {...fileProblem} />
         ) : (

@@ -1,6 +1,8 @@
 import { createElement, startTransition, useEffect, useState } from 'react'
+import { t } from '../../../i18n/index.ts'
 import { waitForRemainingTranslations } from '../../../i18n/languages.ts'
 import { waitForFormChunks } from './first-paint.ts'
+import styles from './Loading.module.css'
 
 // Creates React components whose code is loaded on demand. They do not use `Suspense`, which would show its
 // fallback for at least 300 ms, even if the script loads faster.
@@ -28,7 +30,11 @@ interface AfterPaintOptions extends LazyOptions {
 }
 
 /** Placeholder for content that is loading. */
-export const busyPlaceholder = <div aria-busy="true" />
+export const busyPlaceholder = <Loading />
+
+function Loading(): React.JSX.Element {
+  return <div className={styles['loading']} aria-busy="true">{t`Loading…`}</div>
+}
 
 /**
  * Creates a lazily loaded component. All translations are loaded with it; if they are unavailable, it uses

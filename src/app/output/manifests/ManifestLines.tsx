@@ -3,7 +3,7 @@ import type { LineRequest } from '../../../editor/CodePane.tsx'
 import { TextPane } from '../TextPane.tsx'
 import { messages } from '../messages.ts'
 import { CurrentRowPanel } from './CurrentRowPanel.tsx'
-import { OriginPanelFrame } from './OriginPanel.tsx'
+import { ManifestPanel } from './ManifestPanel.tsx'
 import type { ManifestExplanation, FindingAtLine } from './explain-lines.ts'
 import type { ManifestEditorRow } from './fold-lines.ts'
 import type { DisplayedManifest } from './manifest-objects.ts'
@@ -37,6 +37,7 @@ interface ManifestLinesProps {
   /** The numbers of the lines that belong to `position`. */
   readonly positionLines: PositionLines
   readonly onPositionChange: (position: ManifestPosition) => void
+  readonly panelFooter: React.ReactNode
 }
 
 export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
@@ -86,7 +87,7 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
         lineRequest={scrollRequest}
         onCursorMove={handleCursorMove}
       />
-      <OriginPanelFrame>
+      <ManifestPanel footer={props.panelFooter}>
         <CurrentRowPanel
           row={currentRow}
           currentLine={positionLines.currentLine}
@@ -96,7 +97,7 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
           onPositionChange={onPositionChange}
           onUnfoldRow={(row) => unfoldLines(listLinesInFold(row))}
         />
-      </OriginPanelFrame>
+      </ManifestPanel>
     </>
   )
 }
@@ -159,7 +160,7 @@ function buildEditorContent(
   const userValueLineNumbers = userValueLines.map((line) => line.number)
   return {
     text: rows.map(({ text }) => `${text}\n`).join(''),
-    lineNumbers: rows.map((row) => (row.foldedLineCount > 0 ? null : row.firstLineNumber)),
+    lineNumbers: rows.map((row) => row.downloadLineNumber),
     marginBarLines: toRowNumbers(rows, userValueLineNumbers),
     markers: findings.flatMap((findingAtLine) => buildFindingMarkers(rows, findingAtLine)),
   }

@@ -1,5 +1,4 @@
 import { useState } from 'react'
-import { t } from '../../../i18n/index.ts'
 import { IconButton } from '../../../ui/Button.tsx'
 import { Combobox } from '../../../ui/Combobox.tsx'
 import type { ManifestChange } from './manifest-changes.ts'
@@ -80,8 +79,7 @@ interface ChangeStepperProps {
 }
 
 /**
- * Describes one change that the last edit made, with buttons for the previous and the next change. Without
- * changes, it shows a hint.
+ * Describes one change that the last edit made, with buttons for the previous and the next change.
  */
 export function ChangeStepper({
   changes,
@@ -104,13 +102,7 @@ export function ChangeStepper({
   return (
     <div className={styles['changes']}>
       <output className={styles['change']} title={change && `${change.breadcrumb}\n${change.description}`}>
-        {change ? (
-          <>
-            <b>{change.breadcrumb}</b> <span>{change.description}</span>
-          </>
-        ) : (
-          t`Select a line to see where it comes from.`
-        )}
+        <b>{change?.breadcrumb}</b> <span>{change?.description}</span>
       </output>
       {changes.length > 1 && (
         <>

@@ -1,20 +1,13 @@
 import { useMemo, useState } from 'react'
-import {
-  defaultKubeVersion,
-  canRenderChartExactly,
-  isMinorAtLeast,
-  dumpManifests,
-  type DerivedView,
-} from '../../../core/index.ts'
+import { dumpManifests, type DerivedView } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { Button } from '../../../ui/Button.tsx'
 import { SegmentedControl } from '../../../ui/SegmentedControl.tsx'
-import { RichText } from '../../../ui/Text.tsx'
 import { runKeepingFocus } from '../../base/components/keep-focus.ts'
-import { openDialog } from '../../base/state/open-dialog.ts'
+import { busyPlaceholder } from '../../base/loading/lazy-component.tsx'
 import { useWizard } from '../../base/state/store.ts'
 import { useRegisterTabText } from '../CopyAndDownloadButtons.tsx'
 import { ManifestLines } from './ManifestLines.tsx'
+import { AssumedKubeVersion } from './RenderingNotes.tsx'
 import { ObjectOutline } from './Outline.tsx'
 import { type FindingAtLine, placeFindingsAtLines } from './explain-lines.ts'
 import { findManifestChanges, type ManifestChange } from './manifest-changes.ts'
@@ -50,7 +43,9 @@ export default function ManifestsPane(): React.JSX.Element {
     [position, changes, explanationState.currentExplanation],
   )
   const [viewMode, setViewMode] = useState<ViewMode>('all')
+  const areOutputsReady = useWizard((state) => state.areOutputsReady)
   useCopyableManifests(view)
+  if (!areOutputsReady && objects.length === 0) return busyPlaceholder
   if (view.helmRejections.length > 0) return <RejectionNotice helmRejections={view.helmRejections} />
 
   const showsOutline = viewMode === 'objects'
@@ -79,7 +74,6 @@ export default function ManifestsPane(): React.JSX.Element {
           onSelect={(object) => goToLine(findKindLineNumber(object))}
         />
         <ViewModeControl viewMode={viewMode} onChange={changeViewMode} />
-        <UnverifiedChartNote />
       </div>
       {showsOutline ? (
         <ObjectOutline
@@ -91,7 +85,6 @@ export default function ManifestsPane(): React.JSX.Element {
         />
       ) : (
         <div className={styles['body']}>
-          <ChangeStepper changes={changes} position={position} onPositionChange={setPosition} />
           <ManifestLines
             objects={objects}
             explanationState={explanationState}
@@ -100,8 +93,14 @@ export default function ManifestsPane(): React.JSX.Element {
             position={position}
             positionLines={positionLines}
             onPositionChange={setPosition}
+            panelFooter={
+              changes.length > 0 ? (
+                <ChangeStepper changes={changes} position={position} onPositionChange={setPosition} />
+              ) : (
+                <AssumedKubeVersion />
+              )
+            }
           />
-          <KubeVersionNote />
         </div>
       )}
     </>
@@ -179,61 +178,6 @@ function ViewModeControl({ viewMode, onChange }: ViewModeControlProps): React.JS
       value={viewMode}
       onChange={(value) => onChange(value as ViewMode)}
     />
-  )
-}
-
-/**
- * Says which Kubernetes version of the host was assumed, and warns if Helm 4 would render other image tags.
- */
-function KubeVersionNote(): React.JSX.Element | null {
-  const userKubeVersion = useWizard((state) => state.config.cluster.kubeVersion)
-  const kubeVersion = userKubeVersion ?? defaultKubeVersion
-  const differsInHelm4 = useWizard(({ catalog }) => hasOtherTagsInHelm4(catalog.minor, kubeVersion))
-  if (userKubeVersion && !differsInHelm4) return null
-  return (
-    <p className={styles['assumed']}>
-      {!userKubeVersion && (
-        <RichText
-          text={messages.assumedKubeVersion(defaultKubeVersion)}
-          renderersByTag={{ link: renderHostDialogLink }}
-        />
-      )}{' '}
-      {differsInHelm4 && messages.kubeVersionLacksPatch(kubeVersion)}
-    </p>
-  )
-}
-
-/** Matches a Kubernetes version without a patch number, such as `1.35`. */
-const versionWithoutPatchPattern = /^v?\d+\.\d+$/
-
-/**
- * Charts 0.21 to 0.24 derive image tags from the Kubernetes version of the host. Helm 3 turns `1.35` into
- * `1.35.0` before the chart sees it, but Helm 4 does not.
- */
-function hasOtherTagsInHelm4(chartMinor: string, kubeVersion: string): boolean {
-  const derivesTagsFromHost = isMinorAtLeast(chartMinor, '0.21') && !isMinorAtLeast(chartMinor, '0.25')
-  return derivesTagsFromHost && versionWithoutPatchPattern.test(kubeVersion)
-}
-
-function renderHostDialogLink(linkText: string): React.JSX.Element {
-  return (
-    <Button variant="link" size="small" onClick={() => openDialog({ name: 'host' })}>
-      {linkText}
-    </Button>
-  )
-}
-
-/**
- * Warns that the manifests may not be exact, if the authors of the wizard have not seen this version of the
- * chart.
- */
-function UnverifiedChartNote(): React.JSX.Element | null {
-  const catalog = useWizard((state) => state.catalog)
-  if (canRenderChartExactly(catalog)) return null
-  return (
-    <p className={styles['unseen']}>
-      {t`We have not seen chart ${catalog.chartVersion}, so its manifests may differ from ours.`}
-    </p>
   )
 }
 

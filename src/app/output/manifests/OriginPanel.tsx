@@ -85,13 +85,6 @@ function useTraceIndex(line: ExplainedLine, traceCount: number): readonly [numbe
   return [index, () => setSelection({ line, index: index + 1 })]
 }
 
-/** The frame of the panel. Its height does not depend on the content. */
-export const OriginPanelFrame = ({ children }: React.PropsWithChildren): React.JSX.Element => (
-  <section className={styles['panel']} aria-label={t`Where this line comes from`} aria-live="polite">
-    {children}
-  </section>
-)
-
 /**
  * Shows the setting of one trace. Two buttons lead further:
  * - "1 of 3 places" scrolls to the next place of the setting.

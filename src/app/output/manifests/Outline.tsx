@@ -7,6 +7,7 @@ import { FindingTitle, formatOriginTitle } from './OriginPanel.tsx'
 import type { ExplainedLine, ManifestExplanation, FindingAtLine } from './explain-lines.ts'
 import { findKindLineNumber, type DisplayedManifest } from './manifest-objects.ts'
 import { sortAndAddGroupTitles, describeObjectPurpose } from './object-descriptions.ts'
+import { AssumedKubeVersion, useRenderingWarning } from './RenderingNotes.tsx'
 import styles from './Outline.module.css'
 
 // The outline of the manifests, which the Manifests tab offers under the label "Objects". It lists the
@@ -33,12 +34,14 @@ const noEditEffects: EditEffects = { addedIds: [], changedIds: [], removedObject
 
 export function ObjectOutline(props: OutlineProps): React.JSX.Element {
   const { objects, objectsBeforeEdit } = props
+  const warning = useRenderingWarning()
   const hasBeenEdited = objectsBeforeEdit.length > 0
   const editEffects = hasBeenEdited ? compareObjects(objectsBeforeEdit, objects) : noEditEffects
   const sortedObjects = sortAndAddGroupTitles(objects)
   const objectsByGroupTitle = groupItems(sortedObjects, (object) => object.groupTitle)
   return (
     <div className={styles['outline']}>
+      {warning && <p>{warning}</p>}
       {hasBeenEdited && <EditSummary {...editEffects} />}
       {[...objectsByGroupTitle].map(([groupTitle, objectsInGroup]) => (
         <Fragment key={groupTitle}>
@@ -51,6 +54,7 @@ export function ObjectOutline(props: OutlineProps): React.JSX.Element {
         </Fragment>
       ))}
       <p>{t`The CoreDNS pods are not listed, because vCluster creates them after it starts.`}</p>
+      <AssumedKubeVersion />
     </div>
   )
 }

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Path } from '../../../core/index.ts'
 import type { ExplainedLine, ManifestExplanation } from './explain-lines.ts'
-import { type DisplayedManifest, splitIntoLines } from './manifest-objects.ts'
+import { type DisplayedManifest, listDownloadLineNumbers, splitIntoLines } from './manifest-objects.ts'
 
 // Builds the rows that the editor shows for the manifests. In the view "From your values", consecutive lines
 // that come only from the chart are folded into one row.
@@ -10,6 +10,8 @@ import { type DisplayedManifest, splitIntoLines } from './manifest-objects.ts'
 export interface ManifestEditorRow {
   readonly text: string
   readonly firstLineNumber: number
+  /** The number in the margin. Folds and decoded lines have none. */
+  readonly downloadLineNumber: number | null
   /** This is 0 if the row is not a fold. */
   readonly foldedLineCount: number
 }
@@ -19,10 +21,12 @@ const listItemWithKeyPattern = /^ *- [\w.-]+:/
 
 /** Returns one row for each line of the objects. */
 export function listRowsWithoutFolds(objects: readonly DisplayedManifest[]): readonly ManifestEditorRow[] {
+  const downloadLineNumbers = listDownloadLineNumbers(objects)
   return objects.flatMap((object) =>
     splitIntoLines(object.text).map((text, offset) => ({
       text,
       firstLineNumber: object.firstLineNumber + offset,
+      downloadLineNumber: downloadLineNumbers[object.firstLineNumber + offset - 1] ?? null,
       foldedLineCount: 0,
     })),
   )
@@ -103,6 +107,7 @@ function foldRun(rows: readonly ManifestEditorRow[]): readonly ManifestEditorRow
   return [
     {
       firstLineNumber: firstRow.firstLineNumber,
+      downloadLineNumber: null,
       foldedLineCount: rows.length,
       text: `# › ${t`${rows.length} lines`}`,
     },

@@ -97,3 +97,17 @@ export function getWorkloadsFirstRank(object: DisplayedManifest): number {
   if (object.isConfigSecret) return sortRanks.configSecret
   return workloadKinds.has(object.kind) ? sortRanks.workload : sortRanks.other
 }
+
+/** Returns the number that each shown line has in the download; null for the decoded lines, which it lacks. */
+export function listDownloadLineNumbers(objects: readonly DisplayedManifest[]): readonly (number | null)[] {
+  let nextNumber = 1
+  return objects.flatMap(({ object, text }) => {
+    const lines = splitIntoLines(text)
+    const configYaml = object && configYamlBySecret.get(object)
+    const keyIndex = configYaml ? lines.findIndex((line) => encodedConfigLinePattern.test(line)) : -1
+    const decodedCount = configYaml && keyIndex >= 0 ? configYaml.split('\n').length : 0
+    return lines.map((_, index) =>
+      index > keyIndex && index <= keyIndex + decodedCount ? null : nextNumber++,
+    )
+  })
+}

@@ -34,6 +34,8 @@ test(
     ])
     const file = await savedBy(() => user.click(screen.getByRole('button', { name: 'Download manifests' })))
     expect(await file.text()).toMatch(/config.yaml: [\w+/=]+\n[^]*memory: 4Gi/)
+    const shownNumber = Number(lineWith('storage: 10Gi')?.dataset['number'])
+    expect((await file.text()).split('\n')[shownNumber - 1]?.trim()).toBe('storage: 10Gi')
 
     await step(/^Scheduling/)
     dispatchEdit({ edits: [{ op: 'unset', path: ['controlPlane', 'statefulSet', 'scheduling'] }] })
