@@ -5,6 +5,7 @@ import { Button, ButtonLink } from '../../ui/Button.tsx'
 import { buildFindingKey, FindingCard } from '../base/components/FindingCard.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { goToSettingField } from '../base/routing/open-field.ts'
+import { findQuestionPath } from '../base/routing/question-of-finding.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { findSettingTitle } from '../base/text/setting-title.ts'
@@ -86,8 +87,8 @@ function hasUnavoidableEffect({ steps, effects }: Plan): boolean {
   return effects.some(({ name }) => stepIds.has(name))
 }
 
-function buildSettingLinks({ paths }: Finding) {
-  const [mainPath] = paths
+function buildSettingLinks(finding: Finding) {
+  const mainPath = findQuestionPath(finding) ?? finding.paths[0]
   if (!mainPath) return []
   return [{ title: t`Go to setting`, onClick: () => goToSettingField(mainPath) }]
 }

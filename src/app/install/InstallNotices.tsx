@@ -4,6 +4,7 @@ import { Button } from '../../ui/Button.tsx'
 import { Panel, StatusText } from '../../ui/Panel.tsx'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { goToSettingField } from '../base/routing/open-field.ts'
+import { findQuestionPath } from '../base/routing/question-of-finding.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { useExportOptions } from '../export/export-options.ts'
@@ -84,7 +85,7 @@ export function ClassesToCreate(): React.JSX.Element | null {
 
 /** Returns a link to the first setting that a finding concerns, if it concerns any. */
 function buildSettingLinks(finding: Finding) {
-  const [firstPath] = finding.paths
+  const firstPath = findQuestionPath(finding) ?? finding.paths[0]
   if (!firstPath) return []
   return [{ title: messages.goToSetting(), onClick: () => goToSettingField(firstPath) }]
 }

@@ -231,7 +231,11 @@ function indexLocations(): ReadonlyMap<string, readonly FormLocation[]> {
 
 /** Lists the keys of the settings that an entry edits. */
 function listKeysOfEntry(entry: StepEntry): readonly string[] {
-  if ('questionId' in entry) return entry.paths
+  if ('questionId' in entry) {
+    // Several questions each write one of the manifests, so a link can also name the question.
+    const sharedPaths = entry.paths.filter((path) => path.endsWith('.manifestsTemplate'))
+    return [...entry.paths, ...sharedPaths.map((path) => `${path}.${entry.questionId}`)]
+  }
   if (!entry.lens) return [entry.path]
   const elementId = getEntryElementId(entry)
   // Links also name a flag or an environment variable by a dotted path, such as `….extraArgs.--v` or

@@ -10,6 +10,7 @@ import {
 import type { RecentAnswer } from '../state/recent-answers.ts'
 import { isFormLocationShown } from '../state/visible-entries.ts'
 import { namespacesLensName } from '../../../wizard/steps/isolation/namespace-rules.ts'
+import { findQuestionPath } from './question-of-finding.ts'
 
 // Maps a finding to the steps and fields of the form in which the user can fix it. A finding names the values
 // that it is about in `paths`, or another part of the config, such as the chart version, in `configField`.
@@ -81,7 +82,10 @@ function hasFindingOfRule({ view }: FormState, ruleId: string): boolean {
  * paths, because the user has set nothing. Such a finding gets the path that enables SQLite, the default
  * store.
  */
-function listFormPaths({ paths, configField, hiddenIfSeveralEnabled }: Finding): readonly Path[] {
+function listFormPaths(finding: Finding): readonly Path[] {
+  const questionPath = findQuestionPath(finding)
+  if (questionPath) return [questionPath]
+  const { paths, configField, hiddenIfSeveralEnabled } = finding
   if (paths.length > 0 || configField) return paths
   // Findings have no field for their topic. But findings about the backing store are hidden while several
   // stores are enabled, so we recognise them by that.
