@@ -3,6 +3,8 @@ import { questions } from '../../wizard/questions/index.ts'
 import type { Guide } from '../../wizard/search/search-entries.ts'
 import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { allFieldSets, getEntryElementId, findQuestionByPath } from '../../wizard/steps/field-index.ts'
+import { mainPresets, specialPresets } from '../../wizard/steps/start/presets.ts'
+import { setStartStepSectionOpen } from '../base/routing/open-config-field.ts'
 import { openRunbookChapter } from '../base/state/output-view.ts'
 import { goToSettingField, goToStepRow, restrictionsSectionId } from '../base/routing/open-field.ts'
 import { navigate } from '../base/routing/route.ts'
@@ -17,7 +19,13 @@ const apiServerArgsPath = ['controlPlane', 'distro', 'k8s', 'apiServer', 'extraA
 /** Lists all guides. They are created when the search starts, because the language is known only then. */
 export function listSearchGuides(): readonly Guide[] {
   const setUpGuides = listSetUpGuides()
-  return [...setUpGuides, ...listQuestionGuides(setUpGuides), ...listChapterGuides(), ...listViewGuides()]
+  return [
+    ...setUpGuides,
+    ...listQuestionGuides(setUpGuides),
+    ...listPresetGuides(),
+    ...listChapterGuides(),
+    ...listViewGuides(),
+  ]
 }
 
 function listSetUpGuides(): readonly Guide[] {
@@ -123,6 +131,23 @@ function findSectionToExpand(questionId: string): string | null {
   if (fieldSet) return fieldSet.id
   // The options of the starting points, such as `option.offline`, are in the section for restrictions.
   return questionId.startsWith('option.') ? restrictionsSectionId : null
+}
+
+/** Leaves out the starting points that are named after a setting, which the search finds itself. */
+function listPresetGuides(): readonly Guide[] {
+  const presets = [...mainPresets, ...specialPresets].filter(({ id }) => !id.startsWith('own-'))
+  return presets.map((preset) =>
+    createFormGuide({
+      id: `preset.${preset.id}`,
+      title: translate(preset.title),
+      locationTitle: t`Start`,
+      help: translate(preset.summary),
+      open: () => {
+        if (specialPresets.includes(preset)) setStartStepSectionOpen(true)
+        navigate('start')
+      },
+    }),
+  )
 }
 
 function listChapterGuides(): readonly Guide[] {

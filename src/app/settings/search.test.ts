@@ -102,6 +102,7 @@ test.each([
   ['use my own registry', 'controlPlane.advanced.defaultImageRegistry'],
   ['how much memory does the control plane need', 'controlPlane.statefulSet.resources.requests.memory'],
   ['what if a node fails', 'runbook/failures'],
+  ['disposable', 'set-up/preset.throw-away'],
   ['run without root', 'set-up/option.rootless'],
   ['connect with kubectl from outside', 'runbook/connect'],
   ['use a postgres database', 'controlPlane.backingStore.database.external.dataSource'],

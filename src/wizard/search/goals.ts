@@ -30,6 +30,8 @@ const serviceWords = 'service|svc'
 const claimWords = 'pvc|volume|persistentvolumeclaim'
 const virtualClusterWords = 'vcluster|cluster|release|instance'
 const controlPlaneWords = 'controlplane|syncer|apiserver'
+const withoutWords = 'no|not|without|disable|turnoff|ohne|kein|keine'
+const permissionWords = 'permission|right|privilege|rbac|rechte|berechtigungen'
 
 /** If two goals match equally many words of a query, the earlier one wins. */
 export const searchGoals: readonly SearchGoal[] = [
@@ -311,6 +313,48 @@ export const searchGoals: readonly SearchGoal[] = [
       'tls|x509|certificate kubeconfig|kubectl',
     ],
   },
+  {
+    paths: ['exportKubeConfig.additionalSecrets', 'exportKubeConfig.secret'],
+    phrases: [
+      'kubeconfig copy|second|another|other|different|kopieren|anderen|argocd|flux',
+      'kubeconfig namespace export|write|store|put|copy|another|other|different|anderen',
+    ],
+  },
+  {
+    paths: ['exportKubeConfig.serviceAccount.clusterRole'],
+    phrases: ['kubeconfig readonly|viewer|limited|restricted'],
+  },
+  {
+    paths: ['rbac.clusterRole.enabled'],
+    phrases: [
+      `${withoutWords} clusterrole|clusteradmin|clusterrechte`,
+      `${withoutWords} cluster|clusterwide|clusterscoped|admin|clusterweite ${permissionWords}`,
+      `least|minimal|fewer|namespaced ${permissionWords}`,
+      'namespacescoped|namespaceonly install|installation|permission|rbac',
+    ],
+  },
+  {
+    paths: ['set-up/preset.throw-away', 'controlPlane.statefulSet.persistence.volumeClaim.enabled'],
+    phrases: [
+      'disposable|throwaway|wegwerf|wegwerfen|wegwerfcluster',
+      `disposable|throwaway|ephemeral|temporary|shortlived|temporär|kurzlebig ${virtualClusterWords}|environment`,
+    ],
+  },
+  {
+    paths: ['controlPlane.statefulSet.persistence.volumeClaim.enabled'],
+    phrases: [
+      `without|disable|turnoff|ohne ${claimWords}|persistence|disk|persistenz`,
+      'nopersistence|nopvc',
+    ],
+  },
+  { paths: ['deletion'], phrases: ['delete|remove|löschen hour|day|week|automatically|automatisch'] },
+  { paths: ['controlPlane.coredns'], phrases: ['without|disable|turnoff|ohne dns'] },
+  { paths: ['privateNodes'], phrases: ['ownnode|ownmachine|eigeneknoten'] },
+  { paths: ['controlPlane.standalone'], phrases: ['withouthost|withoutahost|ohnehost'] },
+  {
+    paths: ['set-up/zone-failure', 'controlPlane.statefulSet.scheduling.topologySpreadConstraints'],
+    phrases: ['zone|az survive|multi|multiple'],
+  },
   { paths: ['exportKubeConfig.server'], phrases: ['kubeconfig server|localhost|url|address|endpoint'] },
   {
     paths: ['controlPlane.statefulSet.highAvailability.replicas'],
@@ -335,7 +379,7 @@ export const searchGoals: readonly SearchGoal[] = [
   { paths: ['controlPlane.statefulSet.persistence.dataVolume'], phrases: [`existing ${claimWords}|claim`] },
   {
     paths: ['set-up/option.rootless', 'controlPlane.statefulSet.security.containerSecurityContext'],
-    phrases: ['nonroot|rootless', 'without|ohne root'],
+    phrases: ['nonroot|rootless', 'without|ohne root', 'run|running without root'],
   },
   {
     paths: ['set-up/option.offline', 'controlPlane.advanced.defaultImageRegistry'],

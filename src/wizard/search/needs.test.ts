@@ -59,6 +59,10 @@ test.each([
   ['CIS', 'policies.podSecurityStandard'],
   ['KAI', 'sync.toHost.pods.hybridScheduling'],
   ['we have an existing etcd', 'controlPlane.backingStore.etcd.external'],
+  ['disposable', 'controlPlane.statefulSet.persistence.volumeClaim.enabled'],
+  ['without cluster permissions', 'rbac.clusterRole.enabled'],
+  ['copy kubeconfig to another namespace', 'exportKubeConfig.additionalSecrets'],
+  ['turn off the service monitor', 'controlPlane.serviceMonitor'],
   // A setting with all words in its name is more exact than a need that has some of them.
   ['ingress annotations', 'controlPlane.ingress.annotations'],
   ['metrics server port', 'integrations.metricsServer.apiService.service.port'],

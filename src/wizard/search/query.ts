@@ -50,10 +50,10 @@ const toWordSet = (text: string): ReadonlySet<string> => new Set(text.split(/\s+
 const fillerWords = toWordSet(
   `a an the my our this that its it i we you me is are be do does did can could should will would want need how what where which when why
   if and or of for in on at to by with from as into set change make use get have enable configure more less increase reduce please not
-  cannot work works there has was
+  cannot work works there has was without disable turn off
   ein eine einen einem einer der die das den dem des mein meine meinen unser unsere ich wir sie es ist sind kann soll will möchte wie was wo
   welche wann warum wieso und oder von vom für im in am an auf zu zum zur mit aus mehr weniger ändern einstellen erhöhen nicht funktioniert
-  geht man vcluster vclusters`,
+  geht man ohne deaktivieren abschalten ausschalten vcluster vclusters`,
 )
 
 /**
