@@ -46,7 +46,7 @@ export function CollapsibleFields(props: CollapsibleFieldsProps): React.JSX.Elem
   const hasFindings = useFieldFindings(entryIds).length > 0
   const commonLicence = useWizard((state) => findCommonLicence(entries, state))
   // `hasChanges` compares with the chart defaults, so it also counts the values of the starting point.
-  useOpenOnFirstVisit(sectionId, entries, { canOpen: hasChanges && shouldOpenIfChanged })
+  useOpenOnFirstVisit(sectionId, section, { canOpen: hasChanges && shouldOpenIfChanged })
   useEffect(() => {
     if (hasFindings) setFormSectionOpen(sectionId, true)
   }, [hasFindings, sectionId])
@@ -101,19 +101,19 @@ function countChangedEntries(entries: readonly StepEntry[], state: WizardState):
  */
 function useOpenOnFirstVisit(
   sectionId: string,
-  entries: readonly StepEntry[],
+  section: CollapsibleSection,
   { canOpen }: { readonly canOpen: boolean },
 ): void {
   useEffect(() => {
     if (visitedSectionIds.has(sectionId)) return
     visitedSectionIds.add(sectionId)
-    if (!canOpen) return
+    if (!canOpen || section.isExplainedByAnswers?.(getWizardState())) return
     const { config } = getWizardState()
-    const isChangedByUser = entries
+    const isChangedByUser = listAllEntries(section)
       .flatMap(listEntryPaths)
       .some((path) => differsFromStartingPoint(config, path))
     if (isChangedByUser) setFormSectionOpen(sectionId, true)
-  }, [sectionId, entries, canOpen])
+  }, [sectionId, section, canOpen])
 }
 
 /** Returns the kind of licence that all shown entries need; null if they differ, or need none. */

@@ -309,6 +309,8 @@ export interface FormTable {
 export interface CollapsibleSection extends FormRow {
   /** Shown above the other fields. */
   readonly table?: FormTable
+  /** If other controls of the step show all that the section contains, it starts closed despite changes. */
+  readonly isExplainedByAnswers?: (state: FormState) => boolean
 }
 
 /**

@@ -5,6 +5,7 @@ import { always, hasEtcdPods, getDottedValue } from '../../form/conditions.ts'
 import { suggestHostClasses } from '../../form/host-classes.ts'
 import { nodeSpreadQuestions, type PodComponentId } from '../../form/pod-components.ts'
 import type {
+  FormState,
   FormTableRow,
   ComponentTab,
   ConfigCondition,
@@ -14,6 +15,8 @@ import type {
 } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { hasDnsPods } from '../high-availability/step.ts'
+import { readComponentNodesAnswer } from './nodes-answer.ts'
+import { spreadPreferred, spreadRequired } from './spread-answers.ts'
 import { defineSpreadQuestion } from './topology-spread.ts'
 
 // The form of the Scheduling step: on which nodes the control plane, etcd and CoreDNS run, and how their
@@ -161,6 +164,25 @@ const summariseConstraints: Summariser = (config, view) => {
   return count === 1 ? t`1 rule` : t`${count} rules`
 }
 
+/** Each answer stands for at most one rule, so any further rule can be seen only as YAML. */
+function hasCustomRules(component: ScheduledComponent, state: FormState): boolean {
+  const { schedulingPath, when } = component
+  const { config, view } = state
+  if (!when(config, view)) return false
+  const affinityPath = `${schedulingPath}.affinity`
+  const answeredPaths = Object.values(buildKeepApartRow(component).cells)
+    .flatMap(({ entries }) => entries)
+    .filter((entry) => 'questionId' in entry)
+    .filter((question) => [spreadRequired, spreadPreferred].includes(question.read(state) ?? ''))
+    .flatMap(({ paths }) => paths)
+  if (readComponentNodesAnswer(config.overrides, schedulingPath) === 'no-spot')
+    answeredPaths.push(affinityPath)
+  return [affinityPath, `${schedulingPath}.topologySpreadConstraints`].some((path) => {
+    const answerCount = answeredPaths.filter((answeredPath) => answeredPath === path).length
+    return countConstraints(getDottedValue(view.effectiveValues, path)) > answerCount
+  })
+}
+
 export const schedulingStep: Step = {
   id: 'scheduling',
   groups: [
@@ -184,6 +206,7 @@ export const schedulingStep: Step = {
         {
           title: 'Affinity and spread as YAML',
           summarise: summariseConstraints,
+          isExplainedByAnswers: (state) => !components.some((component) => hasCustomRules(component, state)),
           entries: affinityAndSpreadFields,
         },
       ],
