@@ -108,7 +108,7 @@ function selectVersion(optionValue: string, runningRelease: RunningReleaseState)
 }
 
 /**
- * Lists one option for each minor version. If the running minor version is selected and has a newer patch
+ * Lists the running minor version and each later one. If the running one is selected and has a newer patch
  * release, it gets two options: the newer release, and the version that runs now.
  */
 function listVersionOptions(
@@ -125,6 +125,8 @@ function listVersionOptions(
     isBehindLatestPatch(runningVersion, latestPatchVersion)
   const options: VersionOption[] = []
   for (const minor of chartMinorsNewestFirst) {
+    // vCluster cannot be downgraded. But a link or a file may already ask for an older version.
+    if (compareMinors(minor, runningMinor) < 0 && minor !== config.chart) continue
     const supportText = describeChartSupport(minor, config)
     const formatLabel = (version: string): string => (supportText ? `${version}, ${supportText}` : version)
     if (canOfferPatch && minor === runningMinor) {

@@ -123,6 +123,7 @@ test('Changes and the findings recommend the same version, and never one for new
   screen.getByText('vCluster recommends 0.37 for running clusters.')
   expect(screen.getByRole('option', { name: /recommended/ }).textContent).toMatch(/^0\.37/)
   screen.getByRole('option', { name: '0.38, for new clusters' })
+  expect(screen.queryByRole('option', { name: /^0\.34/ })).toBeNull()
   const findSupportMessage = () =>
     getWizardState().view.findings.find(({ rule }) => rule === 'version-eol')?.message
   await waitFor(() => expect(findSupportMessage()).toContain('Upgrade to 0.37.'))

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { formatDisplayDate } from '../base/text/dates.ts'
+import { formatDisplayDate } from '../../i18n/dates.ts'
 
 // The texts of the page with the table of virtual clusters.
 

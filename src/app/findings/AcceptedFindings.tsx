@@ -8,7 +8,7 @@ import {
 import { Button } from '../../ui/Button.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
-import { formatDisplayDate } from '../base/text/dates.ts'
+import { formatDisplayDate } from '../../i18n/dates.ts'
 import { describeShortageRisk, describeWaitingPods } from '../base/text/shortage-words.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import styles from './Findings.module.css'

@@ -1,6 +1,6 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, loadLifetimeLookup, type Config } from '../../core/index.ts'
+import { applyPatch, defaultConfig, loadLifetimeLookup, type Config } from '../../core/index.ts'
 import { distros } from '../../wizard/form/conditions.ts'
 import { undo } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
@@ -35,6 +35,7 @@ test.each([
 test('a new cluster on a version without fixes gets a warning, whose fix is the recommended version', async () => {
   const { user, config } = await openPage({ at: 'distro', config: { ...defaultConfig, chart: '0.30' } })
   form().getByRole('option', { name: /^0\.38.*, recommended, supported until/ })
+  await form().findByText(/has had no fixes since \d+ \w+ 2026/)
   await user.click(await form().findByRole('button', { name: 'Use vCluster 0.38' }))
   await waitFor(() => expect(config().chart).toBe('0.38'), slow)
   expect(form().queryByText('This version is no longer supported')).toBeNull()
@@ -95,4 +96,14 @@ test('a store says what it changes on other steps, and its row what it would giv
   form().getByRole('row', { name: /^Deployed etcd.*only with 3 pods.*1 more pod$/ })
   await user.click(radio(/^Embedded etcd/))
   await form().findByText('The control plane now has 3 replicas and 3 volumes of 5 Gi.')
+})
+
+test('the default Kubernetes version of an earlier patch release is an answer, there and back', async () => {
+  const previous = { chart: '0.37', version: '0.37.2', values: {} }
+  const config = applyPatch(defaultConfig, { chart: '0.37', cluster: { previous } })
+  const { user, values } = await openPage({ at: 'distro', config })
+  expect(radio(/1\.36/).checked).toBe(true)
+  await user.click(radio(/1\.35/))
+  await user.click(radio(/1\.36/))
+  expect(values()).not.toContain('tag:')
 })

@@ -3,7 +3,7 @@ import { RichText } from '../../ui/Text.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { startOver } from '../base/state/starting-point.ts'
 import { useWizard } from '../base/state/store.ts'
-import { formatDisplayDate } from '../base/text/dates.ts'
+import { formatDisplayDate } from '../../i18n/dates.ts'
 import { messages } from './messages.ts'
 import styles from './StartStep.module.css'
 

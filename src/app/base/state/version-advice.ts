@@ -7,7 +7,8 @@ import {
   type Config,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { getTodayIsoDate, formatDisplayDate } from '../text/dates.ts'
+import { formatDisplayDate } from '../../../i18n/dates.ts'
+import { getTodayIsoDate } from '../text/dates.ts'
 
 // Recommends a chart version from the vendor's support dates, and describes how long a version is supported.
 

@@ -1,4 +1,4 @@
-import { resolveDeploymentMode, toFipsTag, usesFips } from '../../../core/index.ts'
+import { type Catalog, resolveDeploymentMode, toFipsTag, usesFips } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import {
   allOf,
@@ -39,6 +39,15 @@ const extractKubeMinor = (tag: string): string => kubeMinorPattern.exec(tag)?.gr
 /** Suggests the image tags of the Kubernetes versions that the chart lists. */
 const suggestListedTags = createKubernetesTagSuggester('k8s')
 
+/**
+ * The listed tags are those of the latest patch release of the chart. An earlier one may default to an
+ * earlier tag of the same Kubernetes minor version, which the answer then stands for.
+ */
+function resolveListedTag(listedTag: string, { defaults }: Catalog): string {
+  const defaultTag = toNonEmptyTextOr(getDottedValue(defaults, tagPath), '')
+  return extractKubeMinor(defaultTag) === extractKubeMinor(listedTag) ? defaultTag : listedTag
+}
+
 /** Offers the Kubernetes minor versions that the chart lists. Any other tag is shown as "Other". */
 const kubernetesMinorQuestion: QuestionEntry = {
   questionId: 'kubernetes-minor',
@@ -53,13 +62,16 @@ const kubernetesMinorQuestion: QuestionEntry = {
     const currentTag = toNonEmptyTextOr(getDottedValue(view.effectiveValues, tagPath), '')
     // The answers are tags without the FIPS suffix.
     const plainTag = usesFips(config.overrides) ? currentTag.replace(fipsSuffixPattern, '') : currentTag
-    const isListedTag = suggestListedTags(config, catalog).some(({ value }) => value === plainTag)
-    return isListedTag ? plainTag : customTagAnswer
+    const listedTag = suggestListedTags(config, catalog).find(
+      ({ value }) => value === plainTag || resolveListedTag(value, catalog) === plainTag,
+    )
+    return listedTag?.value ?? customTagAnswer
   },
-  applyAnswer: ({ config }, answer) => {
+  applyAnswer: ({ config, catalog }, answer) => {
     if (answer === customTagAnswer) return []
+    const plainTag = resolveListedTag(answer, catalog)
     // Using FIPS does not always require the suffix: older charts name their FIPS images differently.
-    const tag = needsFipsTag(config) ? toFipsTag(answer) : answer
+    const tag = needsFipsTag(config) ? toFipsTag(plainTag) : plainTag
     return [buildSetOrUnsetEdit(tagPath, tag)]
   },
 }

@@ -1,3 +1,4 @@
+import { formatDisplayDate } from '../../../../i18n/dates.ts'
 import { t } from '../../../../i18n/index.ts'
 import {
   adviseVersion,
@@ -70,7 +71,9 @@ function buildVersionFix(context: RuleContext, recommendedMinor: string | null):
 
 function buildSupportFinding(context: RuleContext, supportStatus: SupportStatus): RawFinding {
   const recommendedMinor = findRecommendedMinor(context)
-  const statusText = describeVersionSupport(context.catalog.minor, supportStatus)
+  // The page writes all its dates in one way. The command line keeps ISO dates.
+  const until = context.isInWebPage ? formatDisplayDate(supportStatus.until) : supportStatus.until
+  const statusText = describeVersionSupport(context.catalog.minor, { ...supportStatus, until })
   const message = `${statusText} ${suggestNextStep(context, recommendedMinor)}`
   const finding: RawFinding = { paths: [], configField: 'chart', message }
   const versionFix = buildVersionFix(context, recommendedMinor)
