@@ -13,7 +13,8 @@ import { Group } from '../../ui/Group.tsx'
 import { StatusText } from '../../ui/Panel.tsx'
 import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
-import { FindingCard, buildFindingKey, FindingMessage } from '../base/components/FindingCard.tsx'
+import { AcceptableFindingCard } from '../base/components/accept/AcceptableFindingCard.tsx'
+import { buildFindingKey, FindingMessage } from '../base/components/FindingCard.tsx'
 import { FixDialog } from '../base/components/FixDialog.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
@@ -22,6 +23,7 @@ import { goToSettingField } from '../base/routing/open-field.ts'
 import { InvalidInputsOnOtherSteps } from '../base/components/ValuesToCorrect.tsx'
 import { locateFinding } from '../base/routing/place-finding.ts'
 import { useReadiness } from '../base/state/readiness.ts'
+import { findQuestionPath } from '../base/routing/question-of-finding.ts'
 import { navigate } from '../base/routing/route.ts'
 import { findStepForFinding } from '../base/routing/step-of-finding.ts'
 import { dispatch, computeConfigAfterAction } from '../base/state/dispatch.ts'
@@ -30,13 +32,10 @@ import { useTeamFile } from '../base/state/team.ts'
 import { AcceptedFindings } from './AcceptedFindings.tsx'
 import styles from './Findings.module.css'
 import { combineSafeFixes } from './combine-safe-fixes.ts'
-import { acceptMessages, findingsPageMessages as messages } from './messages.ts'
-import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import { findingsPageMessages as messages } from './messages.ts'
 import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
 
 // The Findings page. It lists all violated rules with their fixes, most severe first.
-
-const AcceptDialog = createLazyComponent(() => import('./AcceptDialog.tsx'), { fallback: null })
 
 export default function Findings(): React.JSX.Element {
   const view = useWizard((state) => state.view)
@@ -139,24 +138,14 @@ interface FindingRowProps {
 
 /** Shows a finding, with links to its form field and its line, and one to accept it. */
 function FindingRow({ finding, line }: FindingRowProps): React.JSX.Element {
-  const [isAcceptDialogOpen, setAcceptDialogOpen] = useState(false)
-  const isFileParsable = useWizard((state) => state.config.invalidText === null)
   const isClusterRunning = useWizard((state) => state.config.cluster.previous !== null)
-  // Accepting a finding writes a comment next to its setting in the values file. A finding with a
-  // `filePosition` points to a line and column instead of a setting.
-  const pointsToSetting = !finding.filePosition
-  const canBeAccepted = isFileParsable && pointsToSetting && !finding.isEnforcedByTeam
-
   const stepTitle = findStepTitle(finding, isClusterRunning) ?? messages.allSettings()
   const links = [{ title: messages.goToStep(stepTitle), onClick: () => goToFinding(finding) }]
   if (line !== undefined)
     links.push({ title: messages.lineNumber(line), onClick: () => revealInValuesFile(line) })
-  if (canBeAccepted)
-    links.push({ title: acceptMessages.openDialogLink(), onClick: () => setAcceptDialogOpen(true) })
   return (
     <div data-finding={finding.rule}>
-      <FindingCard finding={finding} links={links} />
-      {isAcceptDialogOpen && <AcceptDialog finding={finding} onClose={() => setAcceptDialogOpen(false)} />}
+      <AcceptableFindingCard finding={finding} links={links} />
     </div>
   )
 }
@@ -181,7 +170,7 @@ function hasFormField(path: Finding['paths'][number]): boolean {
 
 /** Goes to the place in the form where the user can resolve a finding. */
 function goToFinding(finding: Finding): void {
-  const path = finding.paths.find(hasFormField) ?? finding.paths[0]
+  const path = findQuestionPath(finding) ?? finding.paths.find(hasFormField) ?? finding.paths[0]
   if (path) {
     goToSettingField(path)
     return

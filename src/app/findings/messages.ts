@@ -1,6 +1,6 @@
 import { pluralSuffix, t } from '../../i18n/index.ts'
 
-// The texts of the Findings page, and of the dialog that accepts a finding.
+// The texts of the Findings page.
 
 export const findingsPageMessages = {
   title: () => t`Findings`,
@@ -29,16 +29,6 @@ export const findingsPageMessages = {
 }
 
 export const acceptMessages = {
-  // These texts belong to the dialog.
-  openDialogLink: () => t`Accept…`,
-  dialogTitle: (findingTitle: string) => t`Accept: ${findingTitle}`,
-  introduction: () => t`The reason is saved as a comment in the values file.`,
-  reasonLabel: () => t`Reason`,
-  endDateLabel: () => t`Until (optional)`,
-  cancelButton: () => t`Cancel`,
-  acceptButton: () => t`Accept`,
-
-  // These texts belong to the list of accepted findings.
   listHeading: () => t`Accepted`,
   untilDate: (date: string) => t`until ${date}`,
   acceptedByTeam: () => t`Accepted by your team`,

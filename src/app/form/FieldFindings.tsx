@@ -1,5 +1,6 @@
 import { createContext, use } from 'react'
 import type { Finding } from '../../core/index.ts'
+import { AcceptableFindingCard } from '../base/components/accept/AcceptableFindingCard.tsx'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { useDeepEqualSelector } from '../base/state/store.ts'
 import styles from './FieldFindings.module.css'
@@ -36,11 +37,20 @@ export function FindingCards({ id, findings }: FindingCardsProps): React.JSX.Ele
   if (findings.length === 0) return null
   return (
     <div id={id} className={styles['findings']}>
-      {findings.map((finding) => (
-        <FindingCard key={buildFindingKey(finding)} finding={finding} isBrief={isBrief} />
-      ))}
+      {findings.map((finding) =>
+        needsDecision(finding) ? (
+          <AcceptableFindingCard key={buildFindingKey(finding)} finding={finding} />
+        ) : (
+          <FindingCard key={buildFindingKey(finding)} finding={finding} isBrief={isBrief} />
+        ),
+      )}
     </div>
   )
+}
+
+/** Without a recommended fix, the user needs the reason for a warning, and a way to keep the value. */
+function needsDecision({ severity, fix }: Finding): boolean {
+  return severity === 'warning' && !fix
 }
 
 interface FieldFindingsProps {

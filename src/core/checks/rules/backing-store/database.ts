@@ -127,7 +127,7 @@ export const databaseOperationRules: readonly Rule[] = [
     ],
     check(context) {
       if (!hasPassword(context)) return []
-      const message = t`Anyone who can read this file or the log of the control plane can read the password.`
+      const message = t`Anyone who can read this file or the log of the control plane can read the password. Keep the file out of Git, and restrict access to the log.`
       return [{ paths: [valuePaths.externalDataSource], message }]
     },
     examples: {

@@ -1,21 +1,32 @@
 import { useId } from 'react'
+import { createPortal, flushSync } from 'react-dom'
 import { useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
-import type { Finding } from '../../core/index.ts'
-import { addAcceptComment } from '../../core/checks/team/index.ts'
-import { Button } from '../../ui/Button.tsx'
-import { Dialog } from '../../ui/Dialog.tsx'
-import { TextInput } from '../../ui/Field.tsx'
-import { createSchemaResolver } from '../base/form/schema-resolver.ts'
-import { dispatchEdit } from '../base/state/dispatch.ts'
-import { getWizardState } from '../base/state/store.ts'
-import { startCheckingAcceptanceComments } from '../base/state/apply-team-file.ts'
-import { acceptMessages as messages } from './messages.ts'
+import type { Finding } from '../../../../core/index.ts'
+import { addAcceptComment } from '../../../../core/checks/team/index.ts'
+import { t } from '../../../../i18n/index.ts'
+import { Button } from '../../../../ui/Button.tsx'
+import { Dialog } from '../../../../ui/Dialog.tsx'
+import { TextInput } from '../../../../ui/Field.tsx'
+import { createSchemaResolver } from '../../form/schema-resolver.ts'
+import { dispatchEdit } from '../../state/dispatch.ts'
+import { getWizardState } from '../../state/store.ts'
+import { startCheckingAcceptanceComments } from '../../state/apply-team-file.ts'
+import { runKeepingFocus } from '../keep-focus.ts'
 import styles from './AcceptDialog.module.css'
-import { getTodayIsoDate } from '../base/text/dates.ts'
+import { getTodayIsoDate } from '../../text/dates.ts'
 
 // The user can accept a finding, which means keeping the setting despite the warning. This dialog asks for
 // the reason and an optional end date, and writes them as a comment next to the setting in the values file.
+
+const messages = {
+  dialogTitle: (findingTitle: string) => t`Accept: ${findingTitle}`,
+  introduction: () => t`The reason is saved as a comment in the values file.`,
+  reasonLabel: () => t`Reason`,
+  endDateLabel: () => t`Until (optional)`,
+  cancelButton: () => t`Cancel`,
+  acceptButton: () => t`Accept`,
+}
 
 interface AcceptDialogProps {
   readonly finding: Finding
@@ -37,8 +48,9 @@ export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): R
     defaultValues: { reason: '', until: '' },
   })
   const submit = handleSubmit(({ reason, until }) => {
-    acceptFinding(finding, reason, until === '' ? null : until)
-    onClose()
+    // Closing returns the focus to the finding, from where it can move to the nearest field.
+    flushSync(onClose)
+    runKeepingFocus(() => acceptFinding(finding, reason, until === '' ? null : until))
   })
   const buttons = (
     <>
@@ -48,7 +60,8 @@ export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): R
       </Button>
     </>
   )
-  return (
+  // A finding at a field is inside the form of its step, and forms cannot be nested.
+  return createPortal(
     <Dialog title={messages.dialogTitle(finding.title)} onClose={onClose} actions={buttons}>
       <form id={formId} className={styles['form']} onSubmit={(event) => void submit(event)}>
         <p>{messages.introduction()}</p>
@@ -57,7 +70,8 @@ export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): R
         <label htmlFor={endDateInputId}>{messages.endDateLabel()}</label>
         <TextInput id={endDateInputId} type="date" min={getTodayIsoDate()} {...register('until')} />
       </form>
-    </Dialog>
+    </Dialog>,
+    document.body,
   )
 }
 
