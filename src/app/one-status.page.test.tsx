@@ -66,7 +66,7 @@ test.each<[string, Edit, string, readonly string[]]>([
     'an existing claim',
     claim,
     'error: Replicas cannot share one volume',
-    ['Keep the volume, and use 1 replica'],
+    ['Use SQLite on this volume, with 1 replica'],
   ],
 ])('%s on a first visit is reported by its name', (_, edit, name, fixes) => {
   const [first] = listActionableFindings(viewAt(edited(edit)))

@@ -18,6 +18,8 @@ const bytesPerMi = 2 ** 20
 /** Lists the numbers of a footprint that are shown on one line. */
 export function listFootprintFigures(footprint: Footprint): readonly FootprintFigure[] {
   const { pods: podCount, cpu: cpuCores, memory: memoryBytes, storage: storageBytes } = footprint
+  const hasExistingClaim = footprint.uncountedObjects.some(({ kind }) => kind === 'PersistentVolumeClaim')
+  const labelWithoutSize = hasExistingClaim ? t`existing volume` : t`no disk`
   return [
     {
       value: formatShortNumber(podCount),
@@ -28,7 +30,7 @@ export function listFootprintFigures(footprint: Footprint): readonly FootprintFi
     { value: formatShortBytes(memoryBytes), label: t`memory`, tooltip: t`Memory requests of these pods` },
     {
       value: storageBytes === 0 ? '' : formatShortBytes(storageBytes),
-      label: storageBytes === 0 ? t`no disk` : t`disk`,
+      label: storageBytes === 0 ? labelWithoutSize : t`disk`,
       tooltip: t`Total size of all volume claims`,
     },
   ]

@@ -11,8 +11,14 @@ import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
-import { editValue, editList, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import { editValue, editList, fix } from '../../engine/fixes.ts'
+import {
+  buildSingleReplicaFix,
+  buildSqliteOnVolumeFix,
+  buildVolumeRemovalFix,
+  switchToChartClaimEdits,
+} from './data-volume-fixes.ts'
 
 // These rules check the setting `dataVolume`: a volume that the user provides for the control plane's folder
 // `/data`, instead of the volume claim that the chart would create.
@@ -25,11 +31,6 @@ import { editValue, editList, fix, buildSingleReplicaEdits } from '../../engine/
 
 const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const chartValuesSource = 'loft-sh/vcluster chart/values.yaml@v0.36.1'
-
-const switchToChartClaimEdits = [
-  editValue.unset(valuePaths.dataVolume),
-  editValue.set(valuePaths.volumeClaimEnabled, 'auto'),
-]
 
 // The examples of the rules use these settings.
 const hostPathVolume: JsonArray = [{ name: 'data', hostPath: { path: '/srv/vcluster' } }]
@@ -132,15 +133,16 @@ export const dataVolumeRules: readonly Rule[] = [
     title: 'Replicas cannot share one volume',
     why: 'A ReadWriteOnce volume can be mounted on one node only. On a shared one, the replicas overwrite each other’s files.',
     docs: [statefulSetSource],
-    check({ topology, values }) {
+    check(context) {
+      const { topology, values } = context
       // The rule `embedded-shared-datavolume` reports the same for embedded etcd.
       if (!isVolumeSharedByReplicas(topology) || topology.store === 'embedded-etcd') return []
       return [
         {
           paths: [valuePaths.dataVolume, valuePaths.controlPlaneReplicas],
           message: t`All ${topology.controlPlaneReplicas} control-plane pods would mount the volume in dataVolume, but each needs its own.`,
-          fix: buildSingleReplicaFix(values),
-          alternatives: [fix.toConfirm(t`Remove dataVolume`, ...switchToChartClaimEdits)],
+          fix: buildSqliteOnVolumeFix(context) ?? buildSingleReplicaFix(values),
+          alternatives: [buildVolumeRemovalFix()],
         },
       ]
     },
@@ -167,8 +169,15 @@ export const dataVolumeRules: readonly Rule[] = [
       if (!controlPlane) return []
       const isVolumeSharedDuringRollout = competesForVolume(controlPlane, context.topology.store)
       if (!isVolumeSharedDuringRollout) return []
-      const message = t`An upgrade starts the new pod while the old one still uses the volume.`
-      return [{ paths: [valuePaths.dataVolume], message }]
+      const paths = [valuePaths.dataVolume]
+      const fault = t`An upgrade starts the new pod while the old one still uses the volume.`
+      if (isStoreInsideControlPlane(context.topology.store)) {
+        return [{ paths, message: `${fault} ${t`Scale to 0 before each upgrade.`}` }]
+      }
+      // In older charts, SQLite has the same fault.
+      const sqliteFix = context.chartMinor >= 37 ? buildSqliteOnVolumeFix(context) : null
+      const message = `${fault} ${t`The backing store keeps its data elsewhere.`}`
+      return [{ paths, message, alternatives: [...(sqliteFix ? [sqliteFix] : []), buildVolumeRemovalFix()] }]
     },
     examples: {
       bad: [
@@ -320,10 +329,6 @@ function isVolumeSharedByReplicas({
 }: RuleContext['topology']): boolean {
   const usesUserVolume = dataVolumeKind === 'volume'
   return usesUserVolume && controlPlaneReplicas > 1
-}
-
-function buildSingleReplicaFix(values: JsonObject): Fix {
-  return fix.toConfirm(t`Keep the volume, and use 1 replica`, ...buildSingleReplicaEdits(values))
 }
 
 function readDataVolumes({ values }: RuleContext): JsonArray {
