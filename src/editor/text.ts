@@ -52,7 +52,10 @@ export function findMinimalEdit(before: string, after: string): TextEdit | null 
   while (start < shorterLength && before[start] === after[start]) start++
   const maxSuffixLength = shorterLength - start
   let suffixLength = 0
-  while (suffixLength < maxSuffixLength && before.at(-1 - suffixLength) === after.at(-1 - suffixLength)) {
+  while (
+    suffixLength < maxSuffixLength &&
+    before.charCodeAt(before.length - 1 - suffixLength) === after.charCodeAt(after.length - 1 - suffixLength)
+  ) {
     suffixLength++
   }
   return { start, end: before.length - suffixLength, text: after.slice(start, after.length - suffixLength) }

@@ -67,6 +67,16 @@ export function compareValuesTexts(
   return { changedLines, linesAboveRemovals: [...linesAboveRemovals], mainChange }
 }
 
+/** Checks, without parsing them, whether two texts are equal apart from one line. */
+export function isOnlyChangedLine(oldText: string, newText: string, lineNumber: number): boolean {
+  const oldLines = oldText.split('\n')
+  const newLines = newText.split('\n')
+  return (
+    oldLines.length === newLines.length &&
+    oldLines.every((line, index) => index === lineNumber - 1 || line === newLines[index])
+  )
+}
+
 /** Texts that differ in more lines are different files, and comparing them would take long. */
 const maxChangedLines = 1000
 

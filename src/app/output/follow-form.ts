@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { isSameJson, isPathPrefix, type Path, type Config } from '../../core/index.ts'
+import { formatPath, getAtPath, isSameJson, isPathPrefix, type Path, type Config } from '../../core/index.ts'
 import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { findFormLocations } from '../../wizard/steps/field-index.ts'
 import { readValidView, useView } from '../base/routing/route.ts'
@@ -12,7 +12,7 @@ import {
   selectValuesText,
   type WizardState,
 } from '../base/state/store.ts'
-import { compareValuesTexts, type PathPredicate } from './changed-lines.ts'
+import { compareValuesTexts, isOnlyChangedLine, type PathPredicate } from './changed-lines.ts'
 import {
   buildChangeHighlight,
   buildLinkTargetHighlight,
@@ -162,8 +162,27 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
   const isFileUnchanged = selectValuesText(newState) === selectValuesText(oldState)
   if (isFileUnchanged) return findFocusedFieldHighlight() ?? emptyEditorHighlight
 
+  const keptHighlight = keepFieldHighlight(oldText, newText)
+  if (keptHighlight) return keptHighlight
+
   const difference = compareValuesTexts(oldText, newText, listScrollPreferences())
   return buildChangeHighlight(difference, newText, getCurrentHighlight())
+}
+
+/**
+ * Most keys change only the line of their field, which is highlighted already. Parsing and comparing the files
+ * would only delay their paint. Returns null for any other change.
+ */
+function keepFieldHighlight(oldText: string, newText: string): EditorHighlight | null {
+  const highlight = getCurrentHighlight()
+  const path = findFocusedFieldPath()
+  const [line, ...otherLines] = highlight.highlightedLines
+  if (!path || line === undefined || otherLines.length > 0 || highlight.linesAboveRemovals.length > 0)
+    return null
+  // A setting that was removed may leave its line to another one.
+  if (getAtPath(getWizardState().view.minimalOverrides, path) === undefined) return null
+  if (highlight.pathLabel !== formatPath(path) || !isOnlyChangedLine(oldText, newText, line)) return null
+  return { ...highlight, lineRequest: { line, scrollOnlyAlignment: 'middle' } }
 }
 
 /** The editor prefers to scroll to a setting of the focused field, and then to a setting of the open step. */

@@ -44,16 +44,19 @@ export const subscribeToOutputSelection = (listener: () => void): (() => void) =
 /** Id of the selected tab. */
 export const useOutputTab = (): string => useOutputSelection((state) => state.tab)
 
+let narrowScreenQuery: MediaQueryList | undefined
+
 /**
  * A narrow screen shows either the form or the output, and has no code editor. The style sheets use the same
  * width.
  */
-const createNarrowScreenQuery = (): MediaQueryList => window.matchMedia('(max-width: 900px)')
+const getNarrowScreenQuery = (): MediaQueryList =>
+  (narrowScreenQuery ??= window.matchMedia('(max-width: 900px)'))
 
-export const isNarrowScreen = (): boolean => createNarrowScreenQuery().matches
+export const isNarrowScreen = (): boolean => getNarrowScreenQuery().matches
 
 function subscribeToWidth(listener: () => void): () => void {
-  const query = createNarrowScreenQuery()
+  const query = getNarrowScreenQuery()
   query.addEventListener('change', listener)
   return () => query.removeEventListener('change', listener)
 }
