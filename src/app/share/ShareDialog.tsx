@@ -82,7 +82,10 @@ export default function ShareDialog({ initialCopyResult, onClose }: ShareDialogP
       {link.limitErrorMessage === null ? (
         <>
           <p id={descriptionId}>
-            {hasFreeText(link) ? messages.lookForPasswords() : messages.recipientsGetCopy()}
+            {link.replacedSecrets.length > 0 && (
+              <strong>{messages.secretsRemoved(link.replacedSecrets.length)} </strong>
+            )}
+            {describeReaders(link)}
           </p>
           <LinkContentNotices link={link} />
           <LinkForm
@@ -104,6 +107,11 @@ export default function ShareDialog({ initialCopyResult, onClose }: ShareDialogP
 
 function hasFreeText(link: LinkPreview): boolean {
   return link.freeText.length > 0
+}
+
+function describeReaders(link: LinkPreview): string {
+  if (!hasFreeText(link)) return messages.recipientsGetCopy()
+  return link.replacedSecrets.length > 0 ? messages.lookForOtherPasswords() : messages.lookForPasswords()
 }
 
 /** Returns null if there is nothing to report yet. */

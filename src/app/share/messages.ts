@@ -10,6 +10,11 @@ export const messages = {
   close: () => t`Close`,
   recipientsGetCopy: () => t`Anyone who opens the link gets their own copy.`,
   reviewFirstTitle: () => t`Check before you copy`,
+  secretsRemoved: (settingCount: number) =>
+    settingCount === 1
+      ? t`The secret in 1 setting was removed from the link.`
+      : t`The secrets in ${settingCount} settings were removed from the link.`,
+  lookForOtherPasswords: () => t`Anyone with the link can read the rest. Look for other passwords.`,
   lookForPasswords: () => t`Anyone with the link can read this text. Look for passwords.`,
   reviewListLabel: () => t`Text in the link`,
   secretReplacedBecause: (reason: string) => t`Replaced: ${reason}`,

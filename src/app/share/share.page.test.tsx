@@ -112,8 +112,12 @@ test('shows a text as it is in the link, and why a part was replaced', async () 
   const page = await openPage({ at: 'access', config: applyPatch(plain, { edits }) })
   const note = within(await share(page))
   expect(shownText()).toBe(
-    `${dataSource}postgres://vc:REPLACE-ME@db.example:5432/vcReplaced: password in an addresshunter2Not a secret`,
+    `${dataSource}postgres://vc:REPLACE-ME@db.example:5432/vcReplaced: password in an address••••••••ShowMark as not a secret`,
   )
+  const dialog = screen.getByRole('dialog', { description: /^The secret in 1 setting was removed/ })
+  expect(dialog.outerHTML).not.toContain('hunter2')
+  await page.user.click(note.getByRole('button', { name: /^Show/ }))
+  note.getByText('hunter2')
   await page.user.click(note.getByRole('button', { name: 'Copy link' }))
   const link = open(await copied())
   expect(JSON.stringify(link)).not.toContain('hunter2')
@@ -146,11 +150,11 @@ test('an address of the former read-only view opens the summary, with the accept
   expect(heading()).toBe('Shared with you: shop')
 })
 
-test('"Not a secret" puts a value into the link, and can be taken back', async () => {
+test('"Mark as not a secret" puts a value into the link, and can be taken back', async () => {
   const edits = [set('controlPlane.statefulSet.env', [{ name: 'MAP_TOKEN', value: 'Public123' }])]
   const page = await openPage({ at: 'high-availability', config: applyPatch(plain, { edits }) })
   const note = within(await share(page))
-  await page.user.click(note.getByRole('button', { name: /^Not a secret/ }))
+  await page.user.click(note.getByRole('button', { name: /^Mark as not a secret/ }))
   await waitFor(() => expect(shownText()).not.toContain('REPLACE-ME'))
   await page.user.click(note.getByRole('button', { name: /^Treat as a secret/ }))
   await waitFor(() => expect(shownText()).toContain('REPLACE-ME'))

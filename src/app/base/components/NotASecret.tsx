@@ -1,3 +1,4 @@
+import { useState } from 'react'
 import { createSecretsAtPathLookup } from '../../../core/cluster/secrets/index.ts'
 import { listValidNotSecretMarks } from '../../../core/exchange/share/index.ts'
 import {
@@ -33,7 +34,7 @@ type NotSecretMark = NonNullable<Config['notSecret']>[number]
 interface Row {
   /** The piece of the value that the row is about; undefined for the whole value. */
   readonly part: string | undefined
-  readonly buttonLabel: string
+  readonly isSecret: boolean
   /** All marks of the config, as they will be after a click on the button. */
   readonly marksAfterClick: readonly NotSecretMark[]
 }
@@ -57,20 +58,52 @@ export function SecretMarkToggles({ path }: { readonly path: Path }): React.JSX.
   const hasSeveralRows = rows.length > 1
   return (
     <>
-      {rows.map(({ part, buttonLabel, marksAfterClick }) => (
-        <div key={part ?? valueText} className={styles['value']}>
-          <samp>{part ?? valueText}</samp>
-          <Button
-            variant="link"
-            size="small"
-            aria-label={`${buttonLabel}: ${hasSeveralRows ? part : formatPath(path)}`}
-            onClick={() => dispatchEdit({ notSecret: marksAfterClick })}
-          >
-            {buttonLabel}
-          </Button>
-        </div>
+      {rows.map((row, index) => (
+        <SecretRow
+          key={row.part ?? valueText}
+          row={row}
+          text={row.part ?? valueText}
+          name={hasSeveralRows ? `${formatPath(path)} (${index + 1})` : formatPath(path)}
+        />
       ))}
     </>
+  )
+}
+
+interface SecretRowProps {
+  readonly row: Row
+  readonly text: string
+  /** Identifies the row for screen readers, without revealing the text. */
+  readonly name: string
+}
+
+/** The mask has a fixed length, which says nothing about the secret. */
+function SecretRow({ row: { isSecret, marksAfterClick }, text, name }: SecretRowProps): React.JSX.Element {
+  const [isRevealed, setRevealed] = useState(false)
+  const revealLabel = isRevealed ? t`Hide` : t`Show`
+  const markLabel = isSecret ? t`Mark as not a secret` : t`Treat as a secret`
+  return (
+    <div className={styles['value']}>
+      {isSecret && !isRevealed ? <samp aria-hidden="true">••••••••</samp> : <samp>{text}</samp>}
+      {isSecret && (
+        <Button
+          variant="link"
+          size="small"
+          aria-label={`${revealLabel}: ${name}`}
+          onClick={() => setRevealed(!isRevealed)}
+        >
+          {revealLabel}
+        </Button>
+      )}
+      <Button
+        variant="link"
+        size="small"
+        aria-label={`${markLabel}: ${name}`}
+        onClick={() => dispatchEdit({ notSecret: marksAfterClick })}
+      >
+        {markLabel}
+      </Button>
+    </div>
   )
 }
 
@@ -80,7 +113,7 @@ function listRowsOfMarkedTexts(config: Config, path: Path): readonly Row[] {
   const marksAtPath = allMarks.filter((mark) => isSameJson(mark.path, path))
   return marksAtPath.map((mark) => ({
     part: mark.part,
-    buttonLabel: t`Treat as a secret`,
+    isSecret: false,
     marksAfterClick: allMarks.filter((other) => other !== mark),
   }))
 }
@@ -93,7 +126,7 @@ function listRowsOfSecrets(config: Config, path: Path, value: string | number): 
   const lookUpSecretsAtPath = getSecretsAtPathLookup(config)
   return lookUpSecretsAtPath(path).map((secret) => ({
     part: secret,
-    buttonLabel: t`Not a secret`,
+    isSecret: true,
     marksAfterClick: [...allMarks, { path, value, part: secret }],
   }))
 }
