@@ -54,7 +54,7 @@ test('without anti-affinity, the diagram and What if put all replicas on one nod
   const crowded = { name: /^Node 1: 3 × Control plane, 3 × etcd/ }
   expect(within(shown).getByRole('button', crowded)).toBeTruthy()
   expect(shown.textContent).toContain(
-    'One, not guaranteed: this is the worst placement that your rules allow.',
+    'May stop if a node fails: this is the worst placement that your rules allow.',
   )
   await user.click(within(shown).getByRole('button', { name: 'What if…' }))
   await screen.findByRole('heading', { name: 'What if something fails?' })

@@ -4,17 +4,12 @@ import { Icon } from '../../ui/Icon.tsx'
 import { VisuallyHidden } from '../../ui/Text.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useRecentAnswerLog } from '../base/state/recent-answers.ts'
-import {
-  createSharedSelector,
-  useDeepEqualSelector,
-  useDeferredSelector,
-  useWizard,
-} from '../base/state/store.ts'
+import { createSharedSelector, useDeferredSelector, useWizard } from '../base/state/store.ts'
 import { useReportedInvalidInputs } from '../base/state/invalid-inputs.ts'
 import { useExportOptions } from '../export/export-options.ts'
 import {
   installProgramByExportFormat,
-  listSeveritiesCausedByAnswers,
+  haveAnswersCausedFindings,
   computeStepStatuses,
 } from './step-status.ts'
 import styles from './Steps.module.css'
@@ -34,15 +29,20 @@ export default function StepStatus({ stepId, isCurrent }: StepStatusProps): Reac
   const isUnlicensed = useReadiness().state === 'unlicensed'
   const invalidInputs = useReportedInvalidInputs()
   const installSummary = useInstallSummary()
-  const causedCounts = useCausedFindingCounts({ stepId, isCurrent })
+  const recentAnswers = useRecentAnswerLog()
+  const hasCausedFindings = useWizard(
+    (state) => isCurrent && haveAnswersCausedFindings(recentAnswers, stepId, state),
+  )
 
   // Each `stepIdPer…` list has one entry for each problem: the ID of the step that shows the problem.
   const countInStep = (stepIds: readonly string[]): number => stepIds.filter((id) => id === stepId).length
-  const errorCount = countInStep(allStatuses.stepIdPerError) + causedCounts.errorCount
-  const warningCount = countInStep(allStatuses.stepIdPerWarning) + causedCounts.warningCount
+  const errorCount = countInStep(allStatuses.stepIdPerError)
+  const warningCount = countInStep(allStatuses.stepIdPerWarning)
   const missingCount = countInStep(allStatuses.stepIdPerMissingValue)
   const invalidCount = countInStep(invalidInputs.map((invalidInput) => invalidInput.stepId))
   const licenceCount = isUnlicensed ? countInStep(allStatuses.stepIdPerLicenceFinding) : 0
+  const hasBadge = errorCount + warningCount + missingCount + invalidCount + licenceCount > 0
+  const isInvolved = hasCausedFindings || allStatuses.involvedStepIds.includes(stepId)
   const hasInstallSummary = stepId === 'install' && installSummary !== undefined
   const summary = hasInstallSummary ? installSummary : allStatuses.summaries[stepId]
   return (
@@ -64,6 +64,7 @@ export default function StepStatus({ stepId, isCurrent }: StepStatusProps): Reac
         text={t`${warningCount} warning${pluralSuffix(warningCount)}`}
       />
       <Badge icon="info" count={licenceCount} text={t`Needs a licence`} />
+      {isInvolved && !hasBadge && <Dot />}
       {summary !== undefined && <small className={styles['summary']}>{summary}</small>}
     </>
   )
@@ -85,19 +86,14 @@ function useInstallSummary(): string | undefined {
   return clusterCount > 1 ? t`${clusterCount} virtual clusters` : installProgram
 }
 
-/**
- * Counts the findings on other steps that the user's latest answers on this step have caused. The counts are
- * 0 unless this step is the current one.
- */
-function useCausedFindingCounts({ stepId, isCurrent }: StepStatusProps) {
-  const recentAnswers = useRecentAnswerLog()
-  const severities = useDeepEqualSelector((state) =>
-    isCurrent ? listSeveritiesCausedByAnswers(recentAnswers, stepId, state) : [],
+/** Marks a step that has a part in a finding which another step counts. */
+function Dot(): React.JSX.Element {
+  const text = t`Involved in a finding on another step`
+  return (
+    <span className={styles['dot']} title={text}>
+      <VisuallyHidden>{text}</VisuallyHidden>
+    </span>
   )
-  return {
-    errorCount: severities.filter((severity) => severity === 'error').length,
-    warningCount: severities.filter((severity) => severity === 'warning').length,
-  }
 }
 
 interface BadgeProps {

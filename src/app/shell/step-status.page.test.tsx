@@ -108,6 +108,7 @@ test.each([
 test('invalid names of several virtual clusters outlast the step, but not the answer', async () => {
   const { user, step } = await openPage({ at: 'install' })
   const names = (): Promise<HTMLElement> => main().findByRole('textbox', { name: 'Names' })
+  await user.click(await screen.findByRole('button', { name: /^How many/ }))
   await user.click(await main().findByRole('radio', { name: 'Several' }))
   await user.type(await names(), 'a, B')
   await step(/^Distro/)
@@ -151,4 +152,17 @@ test('names the program that Install shows', async () => {
   await listed(/^Install kubectl/)
   await user.selectOptions(main().getByRole('combobox', { name: 'More tools' }), 'Kustomize')
   expect(await listed(/^Install Kustomize/)).toBeDefined()
+})
+
+test('a warning is counted at one step, even if several have a part in it', async () => {
+  const controlPlane = {
+    statefulSet: { highAvailability: { replicas: 3 } },
+    backingStore: { etcd: { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } } },
+  }
+  await openPage({ config: withValues({ controlPlane }) })
+  await listed(/^Scheduling \d warning/)
+  const stepList = within(screen.getByRole('navigation', { name: 'Steps' }))
+  const counts = stepList.getAllByTitle(/^\d+ warning/).map(({ title }) => Number.parseInt(title, 10))
+  const countAtFindings = counts.pop()
+  expect(counts.reduce((sum, count) => sum + count)).toBe(countAtFindings)
 })

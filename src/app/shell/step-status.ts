@@ -39,6 +39,8 @@ interface StepStatuses {
   readonly stepIdPerMissingValue: readonly string[]
   readonly stepIdPerWarning: readonly string[]
   readonly stepIdPerLicenceFinding: readonly string[]
+  /** The steps that have a part in an error or warning, wherever it is counted. */
+  readonly involvedStepIds: readonly string[]
 }
 
 /** One difference between the running release and the new one. */
@@ -63,28 +65,30 @@ export function computeStepStatuses(state: WizardState): StepStatuses {
     stepIdPerMissingValue: valuesToFill.map(({ path }) => findFirstFormLocation(path)?.stepId ?? 'install'),
     stepIdPerWarning: listStepIdPerFinding('warning', state),
     stepIdPerLicenceFinding: licenceFindings.map((finding) => findStepForFinding(finding, state)),
+    involvedStepIds: listActionableFindings(state.view)
+      .filter(({ severity }) => severity !== 'info')
+      .flatMap((finding) => listStepsShowingFinding(finding, state)),
   }
 }
 
 /**
- * Lists the severities of the findings that the user's answers on a step have caused on other steps. The step
- * shows those findings below its controls.
+ * Checks whether the user's answers on a step have caused findings on other steps. The step shows those
+ * findings below its controls.
  */
-export function listSeveritiesCausedByAnswers(
+export function haveAnswersCausedFindings(
   answers: readonly RecentAnswer[],
   stepId: string,
   state: WizardState,
-): readonly Finding['severity'][] {
+): boolean {
   return answers
     .filter((answer) => isAnswerInEffect(answer, state))
-    .flatMap((answer) => listFindingsCausedOnOtherSteps(answer, stepId, state))
-    .map(({ severity }) => severity)
+    .some((answer) => listFindingsCausedOnOtherSteps(answer, stepId, state).length > 0)
 }
 
 function listStepIdPerFinding(severity: Finding['severity'], state: WizardState): readonly string[] {
   return listActionableFindings(state.view)
     .filter((finding) => finding.severity === severity)
-    .flatMap((finding) => [findingsPageId, ...listStepsShowingFinding(finding, state)])
+    .flatMap((finding) => [findingsPageId, findStepForFinding(finding, state)])
 }
 
 function summariseAllSteps(state: WizardState): Readonly<Record<string, string>> {

@@ -1,8 +1,10 @@
 import { useMemo, useState } from 'react'
+import { listActionableFindings } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { Fold, Group } from '../../ui/Group.tsx'
-import { Panel } from '../../ui/Panel.tsx'
+import { Panel, StatusText } from '../../ui/Panel.tsx'
+import { lacksBackups } from '../../wizard/steps/persistence/backups.ts'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
 import { formatSummaryMarkdown } from '../../wizard/summary/markdown.ts'
 import type { SummaryRow } from '../../wizard/summary/row.ts'
@@ -10,8 +12,9 @@ import { type ConfigSummary, summariseConfig, groupSummaryRows } from '../../wiz
 import { goToSettingField, goToStepRow } from '../base/routing/open-field.ts'
 import { pageActionEnvironment } from '../base/state/dispatch.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { useDeferredSelector, useWizard } from '../base/state/store.ts'
+import { useDeepEqualSelector, useDeferredSelector, useWizard } from '../base/state/store.ts'
 import { navigate } from '../base/routing/route.ts'
+import { findStepForFinding } from '../base/routing/step-of-finding.ts'
 import { allFieldSets, getEntryElementId } from '../../wizard/steps/field-index.ts'
 import { messages } from './messages.ts'
 import styles from './Summary.module.css'
@@ -68,14 +71,40 @@ export function SummaryRowValue({
   )
 }
 
-export const SummaryRows = ({ rows }: { readonly rows: readonly SummaryRow[] }): React.ReactNode =>
+/** Counts the errors and warnings of a step, as the step list does. */
+function StepFindingCounts({ stepId }: Pick<SummaryRow, 'stepId'>): React.JSX.Element {
+  const severities = useDeepEqualSelector((state) =>
+    listActionableFindings(state.view)
+      .filter((finding) => findStepForFinding(finding, state) === stepId)
+      .map(({ severity }) => severity),
+  )
+  const errorCount = severities.filter((severity) => severity === 'error').length
+  const warningCount = severities.filter((severity) => severity === 'warning').length
+  return (
+    <>
+      {errorCount > 0 && <StatusText tone="error">{messages.errorCount(errorCount)}</StatusText>}{' '}
+      {warningCount > 0 && <StatusText tone="warning">{messages.warningCount(warningCount)}</StatusText>}
+    </>
+  )
+}
+
+interface SummaryRowsProps {
+  readonly rows: readonly SummaryRow[]
+  /** Only for rows that describe the current configuration. */
+  readonly marksFindings?: boolean
+}
+
+export const SummaryRows = ({ rows, marksFindings }: SummaryRowsProps): React.ReactNode =>
   rows.length > 0 && (
     <dl>
       {rows.map((row) => (
         <div key={row.id} className={styles['row']}>
           <dt>{row.title}</dt>
           <dd>
-            <SummaryRowValue row={row} />
+            <div>
+              <SummaryRowValue row={row} />
+              {marksFindings && row.id === `step/${row.stepId}` && <StepFindingCounts stepId={row.stepId} />}
+            </div>
             <Button
               variant="link"
               aria-label={messages.changeButtonLabel(row.title)}
@@ -145,7 +174,7 @@ function SummaryGroup({
   return (
     <Group title={title}>
       <Panel>
-        <SummaryRows rows={rowsInSteps} />
+        <SummaryRows rows={rowsInSteps} marksFindings />
         {rowsOutsideSteps.length > 0 && (
           <InitiallyCollapsedSection
             title={messages.settingsOutsideSteps(rowsOutsideSteps.length)}
@@ -165,7 +194,10 @@ const previewedStepIds = ['start', 'backing-store']
 /** Shows the summary as a collapsible section. The rows are computed only while the section is open. */
 export function SummaryFold(): React.JSX.Element {
   const preview = useWizard(({ config, view }) =>
-    previewedStepIds.map((stepId) => summariseStep(stepId, view, config)).join(' · '),
+    [
+      ...previewedStepIds.map((stepId) => summariseStep(stepId, view, config)),
+      ...(lacksBackups(config, view) ? [messages.noBackups()] : []),
+    ].join(' · '),
   )
   return (
     <InitiallyCollapsedSection title={messages.summary()} summary={preview}>

@@ -1,9 +1,12 @@
-import { t } from '../../i18n/index.ts'
+import { pluralSuffix, t } from '../../i18n/index.ts'
 
 // The texts of the summary of a configuration, and of the comparison of two summaries.
 
 export const messages = {
   summary: () => t`Summary`,
+  noBackups: () => t`no backups`,
+  errorCount: (count: number) => t`${count} error${pluralSuffix(count)}`,
+  warningCount: (count: number) => t`${count} warning${pluralSuffix(count)}`,
   changeButton: () => t`Change`,
   changeButtonLabel: (title: string) => t`Change: ${title}`,
   lineCount: (count: number) => t`${count} lines`,

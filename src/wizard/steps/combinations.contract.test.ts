@@ -127,7 +127,7 @@ const mayFail = ['Stops if a node fails', 'One node may fail', 'Two nodes may fa
 function describeAvailability(parts: readonly JudgedComponent[], failures: number): string {
   const spare = Math.min(...parts.map(({ replicas, needed }) => replicas - needed))
   const intended = parts[0]?.replicas === 1 ? 0 : Math.max(1, spare)
-  if (failures < intended) return `${['', 'One', 'Two'][intended] ?? intended}, not guaranteed`
+  if (failures < intended) return `May stop if ${intended === 1 ? 'a node fails' : `${intended} nodes fail`}`
   return mayFail[failures] ?? `${failures} nodes may fail`
 }
 

@@ -86,7 +86,7 @@ test('says "One replica per node" only if that holds for CoreDNS, too', () => {
     scheduling: 'One replica per node',
   })
   expect(withDns({ replicas: 2, topologySpreadConstraints: [] })).toMatchObject({
-    'high-availability': 'One, not guaranteed',
+    'high-availability': 'May stop if a node fails',
     scheduling: 'DNS may share a node',
   })
   expect(withDns({ replicas: 0 })).toMatchObject({ 'high-availability': 'DNS is down' })
@@ -109,7 +109,7 @@ const onNodes = (nodes: number) => {
 }
 
 test('only pods with a node count among those that can fail', () => {
-  expect(onNodes(3)).toEqual(['One, not guaranteed', 0])
+  expect(onNodes(3)).toEqual(['May stop if a node fails', 0])
   expect(onNodes(2)).toEqual(['2 of 3 nodes', 0])
 })
 

@@ -52,8 +52,8 @@ export default function SharedSummary(): React.JSX.Element | null {
       <OmissionNotices link={link} config={config} />
       <WorstEffect view={view} />
       <SenderRemarks note={link.senderMessage} />
-      <ComparisonOrSummary link={link} state={state} />
       <ErrorsAndWarnings view={view} />
+      <ComparisonOrSummary link={link} state={state} />
       <p className={styles['aside']}>
         {isUnedited ? messages.firstEditCreatesCopy() : messages.copyWasCreated()}
       </p>

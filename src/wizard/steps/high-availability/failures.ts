@@ -76,9 +76,9 @@ export function isFailureToleranceMissed(state: ConfigWithView): boolean {
 }
 
 /**
- * Returns a text such as "One, not guaranteed". The list of steps, the summary and the diagram all use it.
+ * Returns a text such as "May stop if a node fails". The list of steps, the summary and the diagram all use it.
  */
 export function describeMissedFailureTolerance(intendedTolerance: number): string {
-  if (intendedTolerance === 1) return t`One, not guaranteed`
-  return intendedTolerance === 2 ? t`Two, not guaranteed` : t`${intendedTolerance}, not guaranteed`
+  if (intendedTolerance === 1) return t`May stop if a node fails`
+  return t`May stop if ${intendedTolerance} nodes fail`
 }

@@ -90,7 +90,7 @@ test('the answer is the one that the replicas ask for', () => {
 
 test('an answer that is not guaranteed returns as it was, and a click on it restores the guarantee', () => {
   const relaxed = clicked(firstVisit(), 'nodes-control-plane: if-possible')
-  expect(describeAvailability({ config: relaxed, view: viewOf(relaxed) })).toBe('One, not guaranteed')
+  expect(describeAvailability({ config: relaxed, view: viewOf(relaxed) })).toBe('May stop if a node fails')
   expect(shapeOf(clicked(relaxed, 'failures: none'))).toBe('deployed-etcd 1 1 1')
   expect(resultOf(clicked(relaxed, 'failures: none', 'failures: one'))).toEqual(resultOf(relaxed))
   expect(resultOf(clicked(relaxed, 'failures: one'))).toEqual(resultOf(firstVisit()))
