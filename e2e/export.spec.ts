@@ -10,7 +10,7 @@ test('the browser saves each download, and the last step is accessible in all th
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await wizard.open('install')
-  await page.getByRole('button', { name: /^Options and notes/ }).click()
+  await page.getByRole('button', { name: /^Notes and other downloads/ }).click()
   const downloading = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Everything (zip)' }).click()
   const download = await downloading

@@ -44,7 +44,7 @@ class Visitor {
   async download(): Promise<string> {
     const download = this.page.waitForEvent('download')
     this.clicks += 1
-    await this.page.getByRole('button', { name: 'Download values.yaml' }).click()
+    await this.page.getByRole('button', { name: 'Download values.yaml' }).first().click()
     return readFileSync(await (await download).path(), 'utf8')
   }
 }
@@ -76,7 +76,7 @@ async function shareOf(page: Page, part: Locator): Promise<number> {
 test.describe('on a wide screen', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
 
-  test('gives the command for a highly available cluster on GKE in three clicks, without scrolling @journey', async ({
+  test('gives the file and its command for a highly available cluster on GKE in three clicks, without scrolling @journey', async ({
     wizard,
     page,
   }) => {
@@ -87,11 +87,8 @@ test.describe('on a wide screen', () => {
     await expect(wizard.output.getByText('Survives one failed node')).toBeVisible()
     expect(await shareOf(page, wizard.output)).toBeGreaterThan(0.33)
     await visitor.click('Skip to Install')
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-    await visitor.click('Copy install command')
-    await expect
-      .poll(() => page.evaluate(() => navigator.clipboard.readText()))
-      .toMatch(/^helm install my-vcluster [^]*<<'VALUES'\n# Highly available on Google GKE[^]*\nVALUES\n?$/)
+    await expect(page.getByRole('main')).toContainText(/helm install my-vcluster [^]*--values=values\.yaml/)
+    expect(await visitor.download()).toContain('# Highly available on Google GKE')
     expect(visitor.clicks).toBeLessThanOrEqual(3)
     // Everything from the title to the last command is in sight. Only what is optional follows below.
     const main = page.getByRole('main')

@@ -67,6 +67,8 @@ async function journey(session: Session, url: string): Promise<void> {
   await click('//*[@role="option"][contains(., "standard-rwo")]')
   await shows(editor, 'standard-rwo')
   await open(`${url}#install`)
+  await shows('main', '--values=values.yaml')
+  await click('//input[@value="inline"]')
   await confirms(button('Copy install command'), 'Copied')
   await click('//header//button[contains(., "Share")]')
   await shows('dialog', 'Link copied')

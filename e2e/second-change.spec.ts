@@ -15,6 +15,7 @@ async function downloadBy(page: Page, name: RegExp) {
 test('three teams get a larger disk, for one or for all, also after a reload', async ({ wizard, page }) => {
   await wizard.open('install')
   await page.getByRole('radio', { name: 'Argo CD' }).click()
+  await page.getByRole('button', { name: /^How many/ }).click()
   await page.getByRole('radio', { name: 'Several' }).click()
   await page.getByRole('textbox', { name: 'Names' }).fill('payments, search, mobile')
   const zip = await downloadBy(page, /^Download/)

@@ -6,6 +6,7 @@ import type { ConfigOperations, DeliveryRequest, DeliveryKind } from '../../wiza
 import type { SecretHandling } from '../../wizard/delivery/secrets.ts'
 import { computeConfigAfterAction } from '../base/state/dispatch.ts'
 import { getShownMemberState } from '../base/state/shown-cluster.ts'
+import { readSessionStorage, writeSessionStorage } from '../base/state/storage.ts'
 import { getWizardState, useWizard, deriveConfigView, type WizardState } from '../base/state/store.ts'
 import { getExportOptions, useExportOptions } from './export-options.ts'
 
@@ -22,6 +23,17 @@ export interface GeneratedFiles extends Delivery {
  * saved.
  */
 export const useConfirmedSecretHandlings = create<DeliveryRequest['secretChoicesByKey']>()(() => ({}))
+
+const commandFormStorageKey = 'vcluster-wizard.command-form'
+
+/** Null until the user chooses. Unlike the export options, it does not carry over to the next visit. */
+const useCommandForm = create<string | null>()(() => readSessionStorage(commandFormStorageKey))
+
+/** Selects whether the install command reads the values file, or contains the values. */
+export function chooseCommandForm(form: 'file' | 'inline'): void {
+  useCommandForm.setState(form)
+  writeSessionStorage(commandFormStorageKey, form)
+}
 
 /** The Install step, its footer and the output tab share the last result of each kind. */
 const lastResultsByKind = new Map<DeliveryKind, GeneratedFiles>()
@@ -44,9 +56,10 @@ const buildEmbeddedLink = memoizePerObject((config: Config): string | null => {
 
 /** Returns the generated files, and renders the component again when they change. */
 export function useGeneratedFiles(kind: DeliveryKind): GeneratedFiles {
-  // These three calls only subscribe the component to the inputs of the files.
+  // These calls only subscribe the component to the inputs of the files.
   useWizard((state) => state)
   useExportOptions()
+  useCommandForm()
   useConfirmedSecretHandlings()
   return getGeneratedFiles(kind)
 }
@@ -69,6 +82,7 @@ export function confirmSecretHandling(generatedFiles: Delivery, handling: Secret
 function buildRequest(kind: DeliveryKind): DeliveryRequest {
   const { config, catalog, view } = getStateToExport(kind)
   const { target, shell, ociChart, shouldEmbedShareLink } = getExportOptions()
+  const defaultCommandForm = config.start.presetId === 'throw-away' ? 'inline' : 'file'
   return {
     kind,
     config,
@@ -77,6 +91,7 @@ function buildRequest(kind: DeliveryKind): DeliveryRequest {
     // `target` is the format that the user has chosen, such as the files for Helm or Flux.
     installerId: target,
     shell,
+    prefersValuesFile: (useCommandForm.getState() ?? defaultCommandForm) === 'file',
     ociChart,
     shareLink: shouldEmbedShareLink ? buildEmbeddedLink(getWizardState().config) : null,
     secretChoicesByKey: useConfirmedSecretHandlings.getState(),

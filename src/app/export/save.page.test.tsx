@@ -26,7 +26,7 @@ const openSteps = (config: Config): Promise<TestPage> => openPage({ config, at: 
 
 async function fromMenu({ user }: TestPage, item: string): Promise<void> {
   if (!screen.queryByRole('button', { name: item }))
-    await user.click(await screen.findByRole('button', { name: /^Options and notes/ }))
+    await user.click(await screen.findByRole('button', { name: /^Notes and other downloads/ }))
   await user.click(screen.getByRole('button', { name: item }))
 }
 
@@ -98,11 +98,12 @@ test('asks about secrets once, names the files that it saves, and Install shows 
     'do-not-commit/secrets.values.yaml',
   ])
   expect(await unzipped(await savedBy(download))).toEqual(files)
+  await main.findByText('Downloaded')
 
   await user.click(main.getByRole('radio', { name: 'Use placeholders' }))
   main.getByRole('heading', { name: 'Fill in the secrets' })
   expect(await (await savedBy(download)).text()).toContain('REPLACE-ME')
-  await user.click(main.getByRole('button', { name: /^Not a secret/ }))
+  await user.click(main.getByRole('button', { name: /^Mark as not a secret/ }))
   expect(await (await savedBy(download)).text()).toContain(password)
   await user.click(main.getByRole('button', { name: /^Treat as a secret/ }))
   main.getByRole('radio', { name: 'Keep secrets out of Git' })

@@ -10,6 +10,7 @@ import { getWizardState, waitUntilReady } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
 import { confirmSecretHandling, getGeneratedFiles, type GeneratedFiles } from './generated-files.ts'
 import { downloadZip } from './download-zip.ts'
+import { recordDownload } from './saved-files.ts'
 import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 
 // Handles the download buttons. Each offers one `DeliveryKind`: the values file, the manifests, the files for
@@ -66,6 +67,7 @@ export async function downloadWithoutAsking(kind: DeliveryKind): Promise<void> {
   if (problem !== null) return notify({ tone: 'error', text: problem })
   // Downloading confirms the current way to handle secrets, so the dialog does not ask again.
   confirmSecretHandling(generatedFiles, generatedFiles.secretHandling)
+  if (kind === 'values-file' || kind === 'installer-files') recordDownload(files)
 
   const onlyFile = files.length === 1 ? files[0] : undefined
   if (onlyFile) {

@@ -1,6 +1,5 @@
 import { getFleetIfSupported } from '../../core/index.ts'
 import {
-  findFleetSupport,
   findHostlessInstaller,
   type DownloadFormatId,
   getDownloadFormat,
@@ -15,14 +14,12 @@ import { SecretHandlingOptions } from '../export/SaveDialog.tsx'
 import { useGeneratedFiles } from '../export/generated-files.ts'
 import { SummaryFold } from '../summary/Summary.tsx'
 import { InstallOptions } from './InstallOptions.tsx'
-import { FleetRepositoryField, ClusterCountChoice } from './ClusterCountChoice.tsx'
 import styles from './Install.module.css'
 import { InstallSteps } from './InstallSteps.tsx'
 import { ClassesToCreate, RemainingFindings, ValuesToFillIn } from './InstallNotices.tsx'
 import { messages } from './messages.ts'
 import { RequiredPrograms } from './RequiredPrograms.tsx'
-import { BackupOffer } from './BackupOffer.tsx'
-import { OptionalStepsAndHelp } from './OptionalStepsAndHelp.tsx'
+import { InstallHelp, NotesAndDownloads } from './InstallHelp.tsx'
 import { TargetChoice } from './TargetChoice.tsx'
 import { createLazyComponent, busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
@@ -70,7 +67,7 @@ function RunningClusterContent(): React.JSX.Element {
       <ValuesToFillIn />
       <ClassesToCreate />
       <UpgradePane secretsPanel={areOutputsReady && <SecretsToApply formatId={formatId} />} />
-      <OptionalStepsAndHelp />
+      <InstallHelp />
     </>
   )
 }
@@ -120,10 +117,10 @@ function InstallInstructions({ formatId }: FormatProps): React.JSX.Element {
       ) : (
         <NoFilesExplanation reason={filesAndSteps.problem} />
       )}
-      <OptionalStepsAndHelp>
+      <InstallHelp>
         {installLocation === 'remote-cluster' && <RequiredPrograms targetId={formatId} isLocal={false} />}
-        <InstallOptions formatId={formatId} notes={filesAndSteps.notes} />
-      </OptionalStepsAndHelp>
+        <NotesAndDownloads />
+      </InstallHelp>
     </>
   )
 }
@@ -144,14 +141,12 @@ function useInstallLocation(formatId: DownloadFormatId): 'this-computer' | 'remo
 function InstallQuestions({ formatId }: FormatProps): React.JSX.Element {
   const isFleet = useIsFleet()
   const hasHostCluster = !findHostlessInstaller(getDownloadFormat(formatId))
-  const fleetSupport = findFleetSupport(formatId)
+  const installLocation = useInstallLocation(formatId)
   return (
     <Panel className={styles['choices']}>
       <SummaryFold />
       {hasHostCluster && <TargetChoice formatId={formatId} isFleet={isFleet} />}
-      {fleetSupport && <ClusterCountChoice />}
-      {isFleet && fleetSupport?.needsRepositoryUrl && <FleetRepositoryField />}
-      <BackupOffer />
+      <InstallOptions formatId={formatId} canChooseShell={installLocation !== 'servers'} />
     </Panel>
   )
 }

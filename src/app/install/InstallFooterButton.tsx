@@ -7,7 +7,8 @@ import { useReadiness } from '../base/state/readiness.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useGeneratedFiles } from '../export/generated-files.ts'
 import { messages as exportMessages } from '../export/messages.ts'
-import { downloadInstallFiles, findMainInstallStep } from './InstallSteps.tsx'
+import { findMainInstallStep } from './InstallSteps.tsx'
+import { downloadInstallFiles, listShownSteps } from './SaveValues.tsx'
 import { messages } from './messages.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
@@ -58,7 +59,7 @@ function CopyInstallCommandButton({ guide, variant }: GuideButtonProps): React.J
     if (canPasteTogether(preparationStep, mainStep)) {
       stepsToCopy.unshift(preparationStep)
     } else {
-      const mainStepNumber = guide.steps.indexOf(mainStep) + 1
+      const mainStepNumber = listShownSteps(guide).indexOf(mainStep) + 1
       label = t`Copy step ${mainStepNumber}`
     }
   }

@@ -1,71 +1,76 @@
-import { useId } from 'react'
+import { useId, useState } from 'react'
 import { useController, useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
 import {
-  findHostlessInstaller,
+  findFleetSupport,
   buildDownloadFiles,
   type DownloadFormatId,
   getDownloadFormat,
 } from '../../core/exchange/installers/index.ts'
-import { getFleetIfSupported, type Parsed } from '../../core/index.ts'
-import { Button } from '../../ui/Button.tsx'
+import { type Fleet, getFleetIfSupported, type Parsed } from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import { Fold, LabelledRow } from '../../ui/Group.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { LabelledTextInput, type TextInputState } from '../base/components/LabelledInput.tsx'
 import { createParserSchema } from '../base/form/field.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import { setExportOptions, getExportOptions, useExportOptions } from '../export/export-options.ts'
-import { startDownload } from '../export/save.ts'
 import { EmbedShareLinkCheckbox } from '../export/SaveDialog.tsx'
-import { InitiallyCollapsedSection } from '../summary/Summary.tsx'
+import { ClusterCountChoice, FleetRepositoryField } from './ClusterCountChoice.tsx'
 import styles from './Install.module.css'
-import { messages } from './messages.ts'
+import { messages, shellNames } from './messages.ts'
 
-// The collapsed section "Options and notes" of the Install step. It has further downloads, and the notes and
-// options for the selected download format, such as Helm, Flux or plain manifests.
+// The section "How many, and other options" of the Install step.
 
 interface InstallOptionsProps {
   readonly formatId: DownloadFormatId
-  readonly notes: readonly string[]
+  /** False if the commands run on a server, whatever shell the user has. */
+  readonly canChooseShell: boolean
 }
 
 const ociFormSchema = z.object({ ociChart: createParserSchema<string>(parseOciAddress) })
 
-export function InstallOptions({ formatId, notes }: InstallOptionsProps): React.JSX.Element {
-  const format = getDownloadFormat(formatId)
-  const isSingleCluster = useWizard(({ config }) => getFleetIfSupported(config.cluster) === null)
+export function InstallOptions({ formatId, canChooseShell }: InstallOptionsProps): React.JSX.Element {
+  const fleet = useWizard(({ config }) => getFleetIfSupported(config.cluster))
+  const { shell, ociChart } = useExportOptions()
+  const fleetSupport = findFleetSupport(formatId)
   // The files for several virtual clusters take their registry only from the values.
-  const canChooseOciRegistry = format.hasOciOption && isSingleCluster
-  // Standalone and Docker run without a host cluster, so they have no manifests.
-  const hasManifests = !findHostlessInstaller(format)
-  const hasNotes = notes.length > 0
+  const canChooseOciRegistry = getDownloadFormat(formatId).hasOciOption && fleet === null
+  // Text fields that are in use stay in sight, because they may need a correction.
+  const [isOpen, setOpen] = useState(fleet !== null || Boolean(canChooseOciRegistry && ociChart))
   return (
-    <InitiallyCollapsedSection
-      title={messages.optionsAndNotes()}
-      summary={hasNotes && messages.noteCount(notes.length)}
+    <Fold
+      title={fleetSupport ? t`How many, and other options` : t`Other options`}
+      summary={[describeCount(fleet), ...(canChooseShell ? [shellNames[shell]] : [])].join(' · ')}
+      open={isOpen}
+      onToggle={() => setOpen(!isOpen)}
     >
+      {fleetSupport && <ClusterCountChoice />}
+      {fleet && fleetSupport?.needsRepositoryUrl && <FleetRepositoryField />}
+      {canChooseShell && (
+        <LabelledRow title={messages.shell()}>
+          <SegmentedControl
+            name="shell"
+            label={messages.shell()}
+            options={Object.entries(shellNames).map(([value, label]) => ({ value, label }))}
+            value={shell}
+            onChange={(value) => setExportOptions({ shell: value === 'powershell' ? value : 'posix' })}
+          />
+        </LabelledRow>
+      )}
       {canChooseOciRegistry && <OciAddressField />}
       <div className={styles['options']}>
-        {hasNotes && (
-          <ul>
-            {notes.map((note) => (
-              <li key={note}>{note}</li>
-            ))}
-          </ul>
-        )}
         <EmbedShareLinkCheckbox />
-        <div className={styles['others']}>
-          {hasManifests && (
-            <Button size="small" icon="download" onClick={() => void startDownload('manifests')}>
-              {messages.downloadManifests()}
-            </Button>
-          )}
-          <Button size="small" icon="download" onClick={() => void startDownload('everything')}>
-            {messages.downloadEverything()}
-          </Button>
-        </div>
       </div>
-    </InitiallyCollapsedSection>
+    </Fold>
   )
+}
+
+function describeCount(fleet: Fleet | null): string {
+  if (fleet?.kind === 'pull-requests') return t`One for each pull request`
+  const count = fleet?.names.length ?? 1
+  return count === 1 ? t`One virtual cluster` : t`${count} virtual clusters`
 }
 
 /**

@@ -8,15 +8,19 @@ import {
 } from '../../core/exchange/installers/index.ts'
 import { getLanguageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { CopyButton, DownloadButton } from '../../ui/ExportButtons.tsx'
-import { Icon } from '../../ui/Icon.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { setExportOptions, useExportOptions } from '../export/export-options.ts'
-import { messages as exportMessages } from '../export/messages.ts'
-import { startDownload } from '../export/save.ts'
+import { useExportOptions } from '../export/export-options.ts'
+import { recordDownload } from '../export/saved-files.ts'
 import styles from './InstallSteps.module.css'
-import { messages, shellNames } from './messages.ts'
+import { messages } from './messages.ts'
+import {
+  CommandFormChoice,
+  listShownSteps,
+  OutdatedDownloadWarning,
+  saveStepId,
+  SaveValues,
+} from './SaveValues.tsx'
 import { StepBody } from './StepBody.tsx'
 import type { InstallGuide } from '../../wizard/delivery/guides.ts'
 import { FreeAlternativesOffer } from './FreeAlternativesOffer.tsx'
@@ -56,7 +60,7 @@ const kindLinePattern = /^kind: (?<kind>\w+)$/gm
 export function InstallSteps({ guide, formatId }: InstallStepsProps): React.JSX.Element {
   return (
     <ol className={styles['steps']}>
-      {guide.steps.map((step) => (
+      {listShownSteps(guide).map((step) => (
         <StepItem key={step.id} step={step} guide={guide} formatId={formatId} />
       ))}
     </ol>
@@ -66,14 +70,6 @@ export function InstallSteps({ guide, formatId }: InstallStepsProps): React.JSX.
 /** Returns the step that installs the virtual cluster, either directly or through a Git commit. */
 export function findMainInstallStep({ steps }: InstallGuide): InstallStep | undefined {
   return steps.find(({ id }) => id === stepIds.install) ?? steps.find(({ id }) => id === stepIds.commit)
-}
-
-/**
- * Downloads the files for the selected installer. The page already asks how to handle secrets, so no dialog
- * needs to ask again.
- */
-export function downloadInstallFiles(): void {
-  void startDownload('installer-files', { areSecretOptionsShown: true })
 }
 
 function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
@@ -88,14 +84,18 @@ function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
       <div className={styles['head']}>
         <h2>{step.title}</h2>
         {expectedResult && <small>{expectedResult}</small>}
+        {step.id === saveStepId && runsInUserShell && <small>{messages.whereToSave()}</small>}
         {step.id === stepIds.checkHost && hasHostCluster && <PasteOutputButton />}
-        {isMainStep && runsInUserShell && <ShellChoice />}
+        {isMainStep && guide.canInlineValues && <CommandFormChoice guide={guide} />}
       </div>
       <StepFiles step={step} guide={guide} />
       <StepBody step={step} needsBash={needsBash} />
       {step.id === stepIds.addLicence && hasHostCluster && <FreeAlternativesOffer />}
       {isMainStep && (
-        <p>{hasHostCluster ? messages.unchangeableSettings() : messages.unchangeableSettingsWithoutHost()}</p>
+        <p>
+          {guide.valuesFileReason && !runsInUserShell && messages.copyToServer()}{' '}
+          {hasHostCluster ? messages.unchangeableSettings() : messages.unchangeableSettingsWithoutHost()}
+        </p>
       )}
       {step.id === stepIds.waitUntilRunning && <TroubleshootLink />}
     </li>
@@ -128,35 +128,22 @@ function TroubleshootLink(): React.JSX.Element {
   )
 }
 
-function ShellChoice(): React.JSX.Element {
-  const { shell } = useExportOptions()
-  return (
-    <SegmentedControl
-      name="shell"
-      label={messages.shell()}
-      options={Object.entries(shellNames).map(([value, label]) => ({ value, label }))}
-      value={shell}
-      onChange={(value) => setExportOptions({ shell: value === 'powershell' ? value : 'posix' })}
-    />
-  )
-}
-
-/**
- * Previews the files that belong to a step. If the values must be downloaded instead of pasted, the first
- * step that reads files says why and offers the download instead.
- */
+/** Previews the files that belong to a step. A values file has a step of its own instead. */
 function StepFiles({ step, guide }: Pick<StepProps, 'step' | 'guide'>): React.JSX.Element | null {
-  const reasonForDownload = guide.valuesFileReason
-  if (!reasonForDownload) {
-    const stepFiles = guide.files.filter((file) => findStepForFile(guide.steps, file) === step)
-    return <FilePreviews files={stepFiles} />
-  }
-  const firstStepWithFiles = guide.steps.find(({ readsFiles }) => readsFiles)
-  if (step !== firstStepWithFiles) return null
+  if (step.id === saveStepId) return <SaveValues guide={guide} />
+  if (guide.valuesFileReason) return null
+  const stepFiles = guide.files.filter((file) => findStepForFile(guide.steps, file) === step)
+  const omittedFileCount = stepFiles.length - maxPreviewedFiles
+  const isFirstStepWithFiles = step === guide.steps.find(({ readsFiles }) => readsFiles)
+  // Apply shows only the steps for secrets here, and downloads its own files.
+  const isInstallation = findMainInstallStep(guide) !== undefined
   return (
     <>
-      <p>{messages.downloadHintsByReason[reasonForDownload]()}</p>
-      <DownloadLine files={guide.files} />
+      {stepFiles.slice(0, maxPreviewedFiles).map((file) => (
+        <FilePreview key={file.name} file={file} allFiles={guide.files} />
+      ))}
+      {omittedFileCount > 0 && <p>{messages.moreFiles(omittedFileCount)}</p>}
+      {isInstallation && isFirstStepWithFiles && <OutdatedDownloadWarning files={guide.files} />}
     </>
   )
 }
@@ -171,34 +158,19 @@ function findStepForFile(steps: readonly InstallStep[], file: DownloadFile): Ins
   return stepsWithFiles.find(({ id }) => id !== stepIds.createSecrets && id !== stepIds.fillInSecrets)
 }
 
-function DownloadLine({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element {
-  return (
-    <p className={styles['file']}>
-      <Icon name="file" />
-      <code>{files.map(({ name }) => name).join(', ')}</code>
-      <Button size="small" icon="download" onClick={downloadInstallFiles}>
-        {exportMessages.download(files)}
-      </Button>
-    </p>
-  )
-}
-
-function FilePreviews({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element {
-  const omittedFileCount = files.length - maxPreviewedFiles
-  return (
-    <>
-      {files.slice(0, maxPreviewedFiles).map((file) => (
-        <FilePreview key={file.name} file={file} />
-      ))}
-      {omittedFileCount > 0 && <p>{messages.moreFiles(omittedFileCount)}</p>}
-    </>
-  )
+interface FilePreviewProps {
+  readonly file: DownloadFile
+  readonly allFiles: readonly DownloadFile[]
 }
 
 /** A collapsed file that can be viewed, copied and saved. */
-function FilePreview({ file }: { readonly file: DownloadFile }): React.JSX.Element {
+function FilePreview({ file, allFiles }: FilePreviewProps): React.JSX.Element {
   const { name: filePath, text } = file
   const fileName = getBaseName(filePath)
+  const recordAndGetText = (): string => {
+    recordDownload(allFiles, [file])
+    return text
+  }
   return (
     <details className={styles['file']}>
       <summary>
@@ -206,7 +178,7 @@ function FilePreview({ file }: { readonly file: DownloadFile }): React.JSX.Eleme
       </summary>
       <div>
         <CopyButton getText={() => text} contentName={fileName} variant="plain" />
-        <DownloadButton fileName={fileName} getText={() => text} size="small">
+        <DownloadButton fileName={fileName} getText={recordAndGetText} size="small">
           {messages.downloadNamedFile(fileName)}
         </DownloadButton>
       </div>

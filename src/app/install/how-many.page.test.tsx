@@ -7,6 +7,7 @@ import { openPage } from '../page.fixture.tsx'
 
 test('several names give a folder for Argo CD, and a link carries them', async () => {
   const { user } = await openPage({ config: defaultConfig, at: 'install' })
+  await user.click(await screen.findByRole('button', { name: /^How many/ }))
   await user.click(await screen.findByRole('radio', { name: 'Several' }))
   await user.click(screen.getByRole('radio', { name: 'Argo CD' }))
   await screen.findByText('Enter at least one name.')

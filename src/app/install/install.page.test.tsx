@@ -65,20 +65,23 @@ test('copies the command with all values, and says so', async () => {
     telemetry: { enabled: false },
   }
   const { user } = await openInstall({ ...named, overrides })
+  await user.click(screen.getByRole('radio', { name: 'As one command' }))
   await user.click(await copyButton())
   await screen.findByRole('button', { name: 'Copied' })
   expect(await navigator.clipboard.readText()).toMatch(
     /^helm install team-a [^]* --values=- <<'VALUES'\n[^]*note: ä\n[^]*\nVALUES$/,
   )
+  await user.click(await screen.findByRole('button', { name: /^How many/ }))
   await user.click(screen.getByRole('radio', { name: 'PowerShell' }))
   expect(steps().textContent).toContain('$OutputEncoding')
+  await user.click(screen.getByRole('radio', { name: 'With the file' }))
+  expect(steps().textContent).not.toContain('note: ä')
 })
 
 test('shows the commands without any question, and offers to read the cluster', async () => {
   const { user } = await openInstall(named)
   expect(within(screen.getByRole('main')).queryByRole('checkbox')).toBeNull()
   expect(steps().textContent).toMatch(/a storage class marked.*helm install.*cannot be changed later/s)
-  expect((await copyButton()).hasAttribute('disabled')).toBe(false)
   await user.click(screen.getByRole('button', { name: 'Paste the output' }))
   await screen.findByRole('dialog')
 })
@@ -139,24 +142,21 @@ test('says that embedded etcd needs vCluster Platform, and offers the free store
   expect(screen.queryByText(/vCluster Platform/)).toBeNull()
 })
 
-test('a production cluster without backups is told so, and gets them right there', async () => {
+test('a production cluster without backups is told so in the summary', async () => {
   const overrides = {
     controlPlane: {
       statefulSet: { highAvailability: { replicas: 3 } },
       backingStore: { etcd: { deploy: { enabled: true } } },
     },
   }
-  const { user } = await openInstall({ ...named, overrides })
-  screen.getByText(/^No backups\./)
-  await user.click(screen.getByRole('radio', { name: 'Volume' }))
-  await screen.findByRole('heading', { name: 'Try the backup' })
-  expect(screen.queryByText(/^No backups\./)).toBeNull()
+  await openInstall({ ...named, overrides })
+  expect(screen.getByRole('button', { name: /^Summary/ }).textContent).toContain('no backups')
 })
 
 test('asks first, then shows the commands, and ends with what is optional', async () => {
   await openInstall(named)
   expect(screen.getByRole('main').textContent).toMatch(
-    /Install with.*How many\?.*helm install.*Access: .*Runbook.*Get the tools.*Options and notes/s,
+    /Install with.*How many.*Save your values.*helm install.*Runbook.*Get the tools.*Notes and other downloads/s,
   )
 })
 
@@ -193,7 +193,7 @@ test('does not offer to create the class that a running virtual cluster uses', a
 test('an invalid OCI address has an error at its field once it is left, and stops the files', async () => {
   const page = await openInstall(named)
   await choice(page, 'Flux')
-  await page.user.click(await screen.findByRole('button', { name: /^Options and notes/ }))
+  await page.user.click(await screen.findByRole('button', { name: /^How many/ }))
   const field = screen.getByRole('textbox', { name: 'Chart in an OCI registry' })
   await page.user.type(field, ' oci://a')
   expect(field.getAttribute('aria-invalid')).toBeNull()
@@ -208,7 +208,7 @@ test('an invalid OCI address has an error at its field once it is left, and stop
 test('several clusters have no field for an OCI address, which their files would ignore', async () => {
   const fleet = { kind: 'several', names: ['payments', 'search'], repository: '' } as const
   const page = await openInstall({ ...named, cluster: { ...named.cluster, tool: 'flux', fleet } })
-  await page.user.click(await screen.findByRole('button', { name: /^Options and notes/ }))
+  await page.user.click(await screen.findByRole('button', { name: /^Notes and other downloads/ }))
   screen.getByText(/that Flux was bootstrapped with/)
   expect(screen.queryByRole('textbox', { name: 'Chart in an OCI registry' })).toBeNull()
 })

@@ -7,12 +7,11 @@ import { t } from '../../i18n/index.ts'
 export const messages = {
   install: () => t`Install`,
   apply: () => t`Apply`,
-  optionalSteps: () => t`Optional steps`,
   runStepsYourself: () => t`You run these steps yourself.`,
   getTools: () => t`Get the tools`,
   runbook: () => t`Runbook`,
   runbookHelp: () => t`Commands for later maintenance`,
-  optionalStepsAndHelp: () => t`Optional steps and help`,
+  help: () => t`Help`,
   remainingFindingsLabel: () => t`Open errors and warnings`,
   goToSetting: () => t`Go to setting`,
   /** Precedes the fixes that replace features which need a licence from vCluster Platform. */
@@ -30,18 +29,8 @@ export const messages = {
   shell: () => t`Shell`,
   needsBash: () => t`PowerShell cannot run these commands: use WSL or Git Bash.`,
   valuesLineCount: (count: number) => t`${count} lines of values`,
-  /**
-   * Each key is a reason why the values are in a file instead of in the command. `always`: the installer
-   * always reads a file. `secret`: the values contain a secret. `unsuitable`: a terminal would change the
-   * values.
-   */
-  downloadHintsByReason: {
-    always: () => t`Download the values first, and run the command in the same folder.`,
-    secret: () =>
-      t`Download the values first, and run the command in the same folder. They contain a password, which must stay out of your shell's history.`,
-    unsuitable: () =>
-      t`Download the values first, and run the command in the same folder. A terminal would change them if you pasted them.`,
-  },
+  whereToSave: () => t`in the folder where you run the commands`,
+  copyToServer: () => t`Copy the download to the server, and run this in its folder.`,
   copyCommand: () => t`Copy install command`,
   downloadNamedFile: (name: string) => t`Download ${name}`,
   downloadFiles: () => t`Download the files`,
@@ -50,7 +39,7 @@ export const messages = {
 
   operatingSystem: () => t`Operating system`,
   localClusterHeading: () => t`A Kubernetes cluster on this computer; Docker must run`,
-  optionsAndNotes: () => t`Options and notes`,
+  notesAndDownloads: () => t`Notes and other downloads`,
   noteCount: (count: number) => (count === 1 ? t`1 note` : t`${count} notes`),
   downloadManifests: () => t`All manifests in one file`,
   downloadEverything: () => t`Everything (zip)`,

@@ -45,7 +45,7 @@ test('uses the same chapters on the page, in the clipboard, the file and the zip
   await page.user.click(screen.getByRole('button', { name: 'Copy Markdown' }))
   expect(await navigator.clipboard.readText()).toBe(text)
   location.hash = 'install'
-  await page.user.click(await screen.findByRole('button', { name: /^Options and notes/ }))
+  await page.user.click(await screen.findByRole('button', { name: /^Notes and other downloads/ }))
   const zip = await savedBy(() => page.user.click(screen.getByRole('button', { name: 'Everything (zip)' })))
   const files = unzipSync(new Uint8Array(await zip.arrayBuffer()))
   expect(strFromU8(files['RUNBOOK.md'] ?? new Uint8Array())).toBe(text)

@@ -32,11 +32,10 @@ test.each([
   },
 )
 
-test('Install links to the optional steps with their answers, and the first of them leads back', async () => {
+test('the summary of Install links to the optional steps, and the first of them leads back', async () => {
   const { user } = await openPage({ at: 'install' })
-  const links = within(await screen.findByRole('list', { name: 'Optional steps' }))
-  expect(links.getAllByRole('link')).toHaveLength(4)
-  await user.click(links.getByRole('link', { name: 'Access: Internal only' }))
+  await user.click(await screen.findByRole('button', { name: /^Summary/ }))
+  await user.click(await screen.findByRole('button', { name: 'Change: Access' }))
   await waitFor(() => expect(heading()?.textContent).toBe('Access'))
   expect(within(screen.getByRole('main')).getByRole('link', { name: 'Back' }).getAttribute('href')).toBe(
     '#install',

@@ -26,6 +26,7 @@ export function delivered(
     kind: 'installer-files',
     installerId: target,
     shell: 'posix',
+    prefersValuesFile: false,
     ociChart: '',
     shareLink: null,
     secretChoicesByKey: {},

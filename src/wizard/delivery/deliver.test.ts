@@ -165,3 +165,8 @@ test('in the zip, the README lists the secrets, and the files have the link', ()
   expect(files[0]?.text).toContain('controlPlane.statefulSet.env[0].value')
   expect(files.filter(({ language, text }) => language !== 'text' && !text.includes(link))).toEqual([])
 })
+
+test('several virtual clusters without names give a reason instead of an empty zip', () => {
+  const fleet = { kind: 'several', names: [], repository: '' } as const
+  expect(delivered(plain, 'helm', { kind: 'everything', fleet }).problem).toBe('Enter at least one name.')
+})

@@ -63,7 +63,7 @@ function buildRequestedGuide(context: DeliveryContext): InstallGuide {
     case 'manifests':
       return buildSingleFormatGuide('manifests', fileInput)
     case 'everything':
-      return buildFilesOnlyGuide(fleet ? buildFleetBundle(fleet, context) : buildSingleClusterBundle(context))
+      return fleet ? buildFleetBundle(fleet, context) : buildFilesOnlyGuide(buildSingleClusterBundle(context))
     case 'installer-files': {
       // A running virtual cluster that is deployed from Git gets only a values file: generated files must not
       // replace the user's own.
@@ -91,16 +91,18 @@ function buildSingleFormatGuide(format: 'values' | 'manifests', fileInput: Downl
 /**
  * Builds the files of a fleet for every installer that supports fleets. Each installer gets its own folder.
  */
-function buildFleetBundle(
-  fleet: Fleet,
-  { request, fileInput, operations }: DeliveryContext,
-): readonly DownloadFile[] {
+function buildFleetBundle(fleet: Fleet, { request, fileInput, operations }: DeliveryContext): InstallGuide {
   // An installer has the same ID as its download format.
   const fleetInstallerIds = downloadFormatIds.filter((installerId) => Boolean(findFleetSupport(installerId)))
-  return fleetInstallerIds.flatMap((installerId) => {
-    const { files } = buildFleetGuide(fleet, { ...request, installerId }, fileInput, operations)
-    return files.map((file) => ({ ...file, name: `${installerId}/${file.name}` }))
+  const guides = fleetInstallerIds.map((installerId) => {
+    const { files, problem } = buildFleetGuide(fleet, { ...request, installerId }, fileInput, operations)
+    return { problem, files: files.map((file) => ({ ...file, name: `${installerId}/${file.name}` })) }
   })
+  const allFiles = guides.flatMap(({ files }) => files)
+  const firstProblem = guides[0]?.problem
+  return allFiles.length === 0 && firstProblem
+    ? buildFailedGuide(firstProblem)
+    : buildFilesOnlyGuide(allFiles)
 }
 
 /** Builds the files of one virtual cluster for all installers. */

@@ -57,6 +57,10 @@ const linkHeaderPattern =
   /^# [^\r\n]{0,50}\bvCluster Wizard\. [^\r\n]{1,100}:\r?\n# https?:\S+#\d+\.[\w-]+\r?\n/
 const byteOrderMark = '\ufeff'
 
+/** Also removes a byte order mark, which would come before the link. */
+export const removeShareLink = (text: string): string =>
+  text.replace(/^\ufeff/, '').replace(linkHeaderPattern, '')
+
 /**
  * Adds the link as a comment at the top, or replaces an earlier one. Formats in which comments would be
  * visible are left unchanged.
@@ -65,7 +69,7 @@ export function withShareLink(file: DownloadFile, link: string | null): Download
   if (link === null || file.language === 'markdown' || file.language === 'text') return file
   const leadingByteOrderMark = file.text.startsWith(byteOrderMark) ? byteOrderMark : ''
   const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
-  const body = file.text.slice(leadingByteOrderMark.length).replace(linkHeaderPattern, '')
+  const body = removeShareLink(file.text)
   const headerText = t`Made with vCluster Wizard. Open this configuration again:`
   return { ...file, text: `${leadingByteOrderMark}# ${headerText}${lineBreak}# ${link}${lineBreak}${body}` }
 }

@@ -8,6 +8,7 @@ import {
 import {
   buildGitOpsRegistrationSteps,
   findFleetSupport,
+  findHostlessInstaller,
   chooseValuesDelivery,
   type InstallStep,
   buildInstallSteps,
@@ -43,12 +44,14 @@ export interface InstallGuide {
   readonly notes: readonly string[]
   /** Why the values are in a file and not in the command; null if no such reason applies. */
   readonly valuesFileReason: ValuesDelivery['reasonForFile']
+  /** Whether the user can choose between a command that reads the file and one that needs none. */
+  readonly canInlineValues: boolean
   /** Why there are no files, if there are none. */
   readonly problem: string | null
 }
 
 export function buildFilesOnlyGuide(files: readonly DownloadFile[]): InstallGuide {
-  return { files, steps: [], notes: [], valuesFileReason: null, problem: null }
+  return { files, steps: [], notes: [], valuesFileReason: null, canInlineValues: false, problem: null }
 }
 
 /** Builds a guide that only says why the files cannot be written. */
@@ -88,15 +91,24 @@ export function buildSingleClusterGuide(
   // An installer such as Flux has the values in its own files, so no command reads them.
   const { valuesSource } = downloadFormat
   if (!valuesSource) {
-    return { ...guideWithoutSteps, steps: buildInstallSteps(downloadFormat, stepInput, shell) }
+    // Docker is the exception: its commands always name the values file.
+    const valuesFileReason = findHostlessInstaller(downloadFormat) ? 'always' : null
+    return {
+      ...guideWithoutSteps,
+      valuesFileReason,
+      steps: buildInstallSteps(downloadFormat, stepInput, shell),
+    }
   }
 
   // An installer such as Helm gets the values from a command, which either contains the values or names a
   // file. If there are any secrets, the command names a file, because the shell would keep the secrets in its
   // history.
-  const delivery = chooseValuesDelivery(valuesSource, buildDownloadValues(fileInput), hasSecrets)
+  const delivery = chooseValuesDelivery(valuesSource, buildDownloadValues(fileInput), hasSecrets, {
+    prefersFile: request.prefersValuesFile,
+  })
   const steps = buildInstallSteps(downloadFormat, { ...stepInput, delivery }, shell)
-  return { ...guideWithoutSteps, steps, valuesFileReason: delivery.reasonForFile }
+  const canInlineValues = delivery.reasonForFile === null || delivery.reasonForFile === 'preferred'
+  return { ...guideWithoutSteps, steps, valuesFileReason: delivery.reasonForFile, canInlineValues }
 }
 
 /** Checks whether the secrets are in the same file as the other values, instead of a file of their own. */

@@ -26,6 +26,8 @@ export interface DeliveryRequest {
   /** The selected installer, such as Helm or Flux. An installer has the same ID as its download format. */
   readonly installerId: DownloadFormatId
   readonly shell: Shell
+  /** Whether the install command reads a file even if it could contain the values. */
+  readonly prefersValuesFile: boolean
   /** The chart's address in an OCI registry, for Flux; empty for the public repository. */
   readonly ociChart: string
   /** The share link, which is added to the files as a comment; null for none. */

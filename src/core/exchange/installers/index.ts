@@ -10,7 +10,7 @@ export {
   type OperatingSystem,
 } from './shared/get-programs.ts'
 export { chooseValuesDelivery, type ValuesDelivery } from './shared/values-delivery.ts'
-export type { ChecklistRow, InstallStep } from './shared/install-step.ts'
+export { type ChecklistRow, createInstallStep, type InstallStep } from './shared/install-step.ts'
 export { buildInstallSteps } from './shared/install.ts'
 export { isInSecretsFolder, secretsFolder } from './shared/private-files.ts'
 export { listStepsToReplacePlaceholders, listStepsToStoreSecrets } from './shared/secret-steps.ts'

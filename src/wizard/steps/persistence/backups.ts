@@ -92,16 +92,6 @@ export const lacksBackups: ConfigCondition = (config, view) => {
   return !snapshotSections.some((section) => areSnapshotsScheduled(section, view))
 }
 
-/**
- * Finds the question that the form shows for scheduling backups: for the etcd backup job, or for snapshots.
- */
-export function findBackupQuestion(config: Config, view: DerivedView): QuestionEntry | undefined {
-  const isShown = ({ when }: { readonly when?: ConfigCondition }): boolean => when?.(config, view) ?? true
-  const entries = backupRows.filter(isShown).flatMap((row) => row.entries)
-  const questions = entries.filter((entry): entry is QuestionEntry => 'questionId' in entry)
-  return questions.find(isShown)
-}
-
 /** Says how to take a manual backup. If no backup can be scheduled, the text starts with the reason. */
 export function getManualBackupAdvice(config: Config, view: DerivedView): string {
   const method = getBackupMethod(config, view)

@@ -11,9 +11,10 @@ export interface ValuesDelivery {
   readonly stdinText: string
   /**
    * Why the command names a file instead of containing the values: the tool `always` needs one, the values
-   * have a `secret`, or their text is `unsuitable` for pasting. Null if it needs no file.
+   * have a `secret`, their text is `unsuitable` for pasting, or the user has `preferred` one. Null if it needs
+   * no file.
    */
-  readonly reasonForFile: 'always' | 'secret' | 'unsuitable' | null
+  readonly reasonForFile: 'always' | 'secret' | 'unsuitable' | 'preferred' | null
 }
 
 /**
@@ -27,22 +28,26 @@ const prepareForPasting = (text: string): string =>
     .replace(/\n*$/, '\n')
 
 /**
- * Puts the values into the install command if the tool reads them from standard input, so that the user need
- * not save a file first. With secrets, the command names the file instead, because the shell would keep them
- * in its history.
+ * Puts the values into the install command if the tool reads them from standard input, unless the user
+ * prefers a file. With secrets, the command always names the file, because the shell would keep them in its
+ * history.
  */
 export function chooseValuesDelivery(
   toolReadsFrom: NonNullable<DownloadFormat['valuesSource']>,
   { files, allValues }: Pick<DownloadValues, 'files' | 'allValues'>,
   hasSecrets: boolean,
+  { prefersFile = false } = {},
 ): ValuesDelivery {
   const fileOptions = buildValuesFileOptions(...files.map(({ name }) => name))
   const hasNoValues = Object.keys(allValues).length === 0
+  // Even a file without values is worth keeping: its comments record the name and the version.
+  if (hasNoValues && prefersFile) return { options: fileOptions, stdinText: '', reasonForFile: 'preferred' }
   if (hasNoValues) return { options: [], stdinText: '', reasonForFile: null }
   if (toolReadsFrom === 'file') return { options: fileOptions, stdinText: '', reasonForFile: 'always' }
   if (hasSecrets) return { options: fileOptions, stdinText: '', reasonForFile: 'secret' }
   // Only secrets go into a second file, so here the first file has all values.
   const stdinText = prepareForPasting(files[0].text)
   if (!isPasteable(stdinText)) return { options: fileOptions, stdinText: '', reasonForFile: 'unsuitable' }
+  if (prefersFile) return { options: fileOptions, stdinText: '', reasonForFile: 'preferred' }
   return { options: [['--values', '-']], stdinText, reasonForFile: null }
 }
