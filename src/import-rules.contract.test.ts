@@ -427,6 +427,8 @@ const entryPoints = new Set([
   'core/cluster/host/index.ts',
   'core/cluster/secrets/index.ts',
   'core/checks/language/index.ts',
+  'core/checks/text-findings.ts',
+  'core/exchange/values-file/merge-paste.ts',
   'core/exchange/share/index.ts',
   'core/checks/team/index.ts',
   'core/exchange/installers/index.ts',
@@ -491,6 +493,7 @@ const sharedCore = (file: string): boolean =>
     'core/apply.ts',
     'core/revise-text.ts',
     'i18n/index.ts',
+    'i18n/dates.ts',
   ].includes(file)
 
 test('each folder imports only what it is allowed to', () => {

@@ -1,5 +1,6 @@
 import { rules } from '../core/derive.ts'
 import { chartMinorsNewestFirst, type Rule } from '../core/index.ts'
+import { getRepeatedKeyRuleFields, getUnreadableRuleFields } from '../core/checks/text-findings.ts'
 import { fileRuleIds, unusedCommentRuleId, getUnusedCommentRuleTexts } from '../core/checks/team/index.ts'
 
 // The documentation of all rules that `lint` can report: the rules of the core, and a few that only the
@@ -12,7 +13,6 @@ export type DocumentedRule = Pick<
 >
 
 const fileRuleDefaults = {
-  docs: ['https://helm.sh/docs/chart_template_guide/values_files/'],
   examples: { bad: [], good: [] },
 }
 
@@ -21,16 +21,12 @@ export const fileRules = {
   unreadableFile: {
     ...fileRuleDefaults,
     id: fileRuleIds.valuesUnreadable,
-    severity: 'error',
-    title: 'Helm cannot read this file',
-    why: 'Helm expects YAML 1.1 with a map of settings ("key: value"), and stops at the first error.',
+    ...getUnreadableRuleFields(),
   },
   duplicateKey: {
     ...fileRuleDefaults,
     id: fileRuleIds.valueKeyTwice,
-    severity: 'warning',
-    title: 'Key appears twice',
-    why: 'Helm uses the last of two equal keys and ignores the other one with everything below it.',
+    ...getRepeatedKeyRuleFields(),
   },
   uncheckedPart: {
     ...fileRuleDefaults,

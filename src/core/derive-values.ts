@@ -22,6 +22,8 @@ export interface DerivedView {
   /** The overrides without those that equal a default: the content of the values file. */
   readonly minimalOverrides: JsonObject
   readonly valuesYaml: string
+  /** The editor's text is unreadable, but has no finding yet, because the user is still typing. */
+  readonly isTextUnfinished?: boolean
   readonly findings: readonly Finding[]
   /** The findings of the rules that the user has muted in the page. */
   readonly mutedFindings: readonly Finding[]

@@ -15,6 +15,7 @@ import {
   type RenderedConfig,
 } from './chart/render-config.ts'
 import { buildRuleInput, type RuleEnvironment } from './checks/rule-input.ts'
+import { isTextFinding, listTextFindings } from './checks/text-findings.ts'
 import { runRules } from './checks/engine/findings.ts'
 import { rules } from './checks/rules/index.ts'
 import { replaceFindingsWithQuestions } from './checks/engine/questions.ts'
@@ -75,7 +76,8 @@ export function derive(
   const environmentWithFile = { ...environment, valuesFileText: environment.valuesFileText ?? valuesYaml }
   const ruleInput = buildRuleInput(config, loadedChart, environmentWithFile, renderedConfig)
   const allRules = team ? [...rulesToRun, ...team.rules] : rulesToRun
-  const allFindings = flagFindingsAboutValuesToFill(runRules(ruleInput, allRules), valuesToFill)
+  const ruleFindings = flagFindingsAboutValuesToFill(runRules(ruleInput, allRules), valuesToFill)
+  const allFindings = addTextFindings(ruleFindings, checkEditorText(config, valuesYaml, environment))
   const teamVerdict = team?.applyToFindings(allFindings, valuesYaml, environment.today ?? '')
   const acceptedFindings = teamVerdict?.accepted ?? []
   const unacceptedFindings = teamVerdict?.findings ?? allFindings
@@ -95,6 +97,7 @@ export function derive(
     effectiveValues,
     minimalOverrides,
     valuesYaml,
+    ...(environment.isTyping && config.invalidText !== null && { isTextUnfinished: true }),
     // A user who has accepted that the host cluster has too few nodes is not warned about it again.
     findings: nodeShortage?.isAccepted
       ? activeFindings.filter(({ rule }) => rule !== missingNodesRuleId)
@@ -111,6 +114,27 @@ export function derive(
     runningChanges: ruleInput.changes ?? null,
     nodeShortage,
   }
+}
+
+/** The command line gets these findings from its import, which knows the lines in the user's files. */
+function checkEditorText(
+  { invalidText }: Config,
+  valuesYaml: string,
+  { isInWebPage, isTyping }: RuleEnvironment,
+): readonly Finding[] {
+  if (!isInWebPage || (isTyping && invalidText !== null)) return []
+  return listTextFindings(invalidText ?? valuesYaml)
+}
+
+/** A fault of the text comes first in its severity, because it may cause the others. */
+function addTextFindings(
+  ruleFindings: readonly Finding[],
+  textFindings: readonly Finding[],
+): readonly Finding[] {
+  if (textFindings.length === 0) return ruleFindings
+  return [...textFindings, ...ruleFindings].toSorted(
+    (a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'),
+  )
 }
 
 /**
@@ -211,13 +235,19 @@ export function deriveIncrementally(
 ): DerivedView {
   if (!last || needsFullDerive(last, config, options)) return derive(config, loadedChart, options)
   const valuesYaml = buildValuesFileText(config, loadedChart.catalog, last.view.minimalOverrides)
-  if (valuesYaml === last.view.valuesYaml) return last.view
+  const hasTextFindings =
+    last.view.findings.some(isTextFinding) || checkEditorText(config, valuesYaml, options).length > 0
+  if (hasTextFindings) return derive(config, loadedChart, options)
+  const isTextUnfinished = options.isTyping === true && config.invalidText !== null
+  const view =
+    isTextUnfinished === Boolean(last.view.isTextUnfinished) ? last.view : { ...last.view, isTextUnfinished }
+  if (valuesYaml === view.valuesYaml) return view
 
   // A "TO FILL IN" comment causes a finding, so adding or removing one changes more than the file.
   const pathsToFill = findValuesToFill(last.view.effectiveValues, valuesYaml).map(({ path }) => path)
   const lastPathsToFill = last.view.valuesToFill.map(({ path }) => path)
   if (!isSameJson(pathsToFill, lastPathsToFill)) return derive(config, loadedChart, options)
-  return { ...last.view, valuesYaml }
+  return { ...view, valuesYaml }
 }
 
 /** If one of these fields changes, everything has to be derived again. */

@@ -92,11 +92,14 @@ export function createEditor(
     overflowWidgetsDomNode: popupLayer,
   })
   // The editor's height changes while the user types, as the diagram above it and the message below it do.
-  // This keeps the cursor in view.
-  editor.onDidLayoutChange(() => {
-    if (!editor.hasTextFocus()) return
-    const cursor = editor.getPosition()
-    if (cursor) editor.revealPosition(cursor, monaco.editor.ScrollType.Immediate)
+  // This keeps the cursor in view, unless the editor has scrolled elsewhere, as to the lines of a merged paste.
+  let lastHeight = editor.getLayoutInfo().height
+  editor.onDidLayoutChange(({ height }) => {
+    const cursor = editor.hasTextFocus() ? editor.getPosition() : null
+    const top = cursor ? editor.getTopForLineNumber(cursor.lineNumber) - editor.getScrollTop() : -1
+    if (cursor && top >= 0 && top <= lastHeight)
+      editor.revealPosition(cursor, monaco.editor.ScrollType.Immediate)
+    lastHeight = height
   })
   editor.onDidDispose(() => popupLayer.remove())
   return editor

@@ -9,6 +9,7 @@ import {
   getYamlErrorReason,
 } from '../../core/index.ts'
 import { stripBomAndCrlf } from '../../editor/text.ts'
+import { runAtTypingPause } from '../../editor/typing-pause.ts'
 import { locateFinding } from '../base/routing/place-finding.ts'
 import { getWizardState, useWizard, selectValuesText, type WizardState } from '../base/state/store.ts'
 import { messages } from './messages.ts'
@@ -72,15 +73,13 @@ export function useValuesFileProblem(): FileProblem | null {
   // rendering.
   const faultyConfig = useWizard((state) => (hasValuesFileError(state) ? state.config : null))
   const lastProblem = useProblemAtLastPause(faultyConfig)
-  if (!faultyConfig || !lastProblem) return null
+  const isHeldBack = useWizard((state) => state.view.isTextUnfinished)
+  if (!faultyConfig || !lastProblem || isHeldBack) return null
   // Since the last pause, the user may have fixed the syntax or broken it. The last problem is then outdated.
   const isUnparsableNow = faultyConfig.invalidText !== null
   const isOutdated = lastProblem.isUnparsable !== isUnparsableNow
   return isOutdated ? null : lastProblem
 }
-
-/** While the user types, the file is often wrong for a moment. A problem is shown only after this pause. */
-const typingPauseMs = 700
 
 /** Describes the problem whenever the user pauses typing. `faultyConfig` is null while the file works. */
 function useProblemAtLastPause(faultyConfig: WizardState['config'] | null): FileProblem | null {
@@ -104,10 +103,10 @@ function useProblemAtLastPause(faultyConfig: WizardState['config'] | null): File
       const syntaxProblem = await describeSyntaxProblem(invalidText)
       if (!isCancelled) setProblem(syntaxProblem)
     }
-    const pauseTimer = setTimeout(() => void updateProblem(), typingPauseMs)
+    const cancelWait = runAtTypingPause(() => void updateProblem())
     return () => {
       isCancelled = true
-      clearTimeout(pauseTimer)
+      cancelWait()
     }
   }, [faultyConfig])
   return problem

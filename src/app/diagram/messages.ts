@@ -8,11 +8,11 @@ export const messages = {
   whatIfLink: () => t`What if…`,
   lineNumber: (line: number) => t`Line ${line}`,
   unknownSetting: (key: string) => t`"${key}" is not a setting`,
-  showsLastWorkingFile: () => t`The last file that worked.`,
+  showsLastWorkingFile: () => t`The picture shows the last valid values.`,
   restoreValidFile: () => t`Restore the last valid file`,
   cleanUpCopiedText: () => t`Clean up the copied text`,
   worstPlacementCaption: () => t`The worst placement that your rules allow.`,
-  /** `missedGoalText` says how many failures the pods should survive, such as "One, not guaranteed". */
+  /** `missedGoalText` says how many failures the pods should survive, such as "May stop if a node fails". */
   missedGoalCaption: (missedGoalText: string) =>
     t`${missedGoalText}: this is the worst placement that your rules allow.`,
   footprint: () => t`Footprint`,

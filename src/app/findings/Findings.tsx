@@ -140,7 +140,10 @@ interface FindingRowProps {
 function FindingRow({ finding, line }: FindingRowProps): React.JSX.Element {
   const isClusterRunning = useWizard((state) => state.config.cluster.previous !== null)
   const stepTitle = findStepTitle(finding, isClusterRunning) ?? messages.allSettings()
-  const links = [{ title: messages.goToStep(stepTitle), onClick: () => goToFinding(finding) }]
+  // No step can repair a fault of the text itself.
+  const links = finding.filePosition
+    ? []
+    : [{ title: messages.goToStep(stepTitle), onClick: () => goToFinding(finding) }]
   if (line !== undefined)
     links.push({ title: messages.lineNumber(line), onClick: () => revealInValuesFile(line) })
   return (

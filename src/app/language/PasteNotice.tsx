@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useEffect, useRef } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useWizard } from '../base/state/store.ts'
@@ -13,13 +13,18 @@ export default function PasteNotice(): React.JSX.Element {
     document.addEventListener('paste', handlePlainEditorPaste)
     return () => document.removeEventListener('paste', handlePlainEditorPaste)
   }, [])
+  const notice = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    // On a small screen, the pane scrolls.
+    if (merge) notice.current?.scrollIntoView({ block: 'nearest' })
+  }, [merge])
   const takeBack = (action: typeof undoMerge): void => {
     if (merge) action(merge)
     // The button disappears, and the focus with it.
     document.querySelector<HTMLElement>('[data-values-editor] [aria-label^="values.yaml"]')?.focus()
   }
   return (
-    <div className={merge ? styles['notice'] : undefined} data-testid="paste-notice">
+    <div ref={notice} className={merge ? styles['notice'] : undefined} data-testid="paste-notice">
       <div aria-live="polite" className={styles['sentence']}>
         {merge && (
           <>
@@ -27,8 +32,10 @@ export default function PasteNotice(): React.JSX.Element {
           </>
         )}
       </div>
-      {merge?.canUndo && <Button onClick={() => takeBack(undoMerge)}>{t`Undo`}</Button>}
-      {merge && <Button onClick={() => takeBack(pasteAsText)}>{t`Paste as text`}</Button>}
+      <div className={styles['buttons']}>
+        {merge?.canUndo && <Button onClick={() => takeBack(undoMerge)}>{t`Undo`}</Button>}
+        {merge && <Button onClick={() => takeBack(pasteAsText)}>{t`Paste as text`}</Button>}
+      </div>
     </div>
   )
 }

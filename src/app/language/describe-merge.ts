@@ -1,14 +1,11 @@
 import type { MergedPaste } from '../../core/exchange/values-file/merge-paste.ts'
-import { diffValues, formatPath, type Json, type Path, type PathChange } from '../../core/index.ts'
-import { listMergeChanges } from '../../core/text/merge/merge-values.ts'
+import { formatPath, type Json, type Path, type PathChange } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 
 const maxShownValueLength = 40
 
 /** Counts what a paste has added, and names every setting that it has replaced or removed. */
-export function describeMerge({ oldValues, values }: MergedPaste): string {
-  const changes = listMergeChanges(oldValues, values)
-  const nameSetting = createSettingNamer(diffValues({}, oldValues).map(({ path }) => path))
+export function describeMerge({ changes }: MergedPaste): string {
   const clauses = changes
     .filter(({ before }) => before !== undefined)
     .map((change) => describeChange(change, nameSetting(change.path)))
@@ -33,13 +30,12 @@ function formatShortValue(value: Json | undefined): string {
   return text.length > maxShownValueLength || text.includes('\n') ? '' : text
 }
 
-/** Names a setting by the shortest end of its path that no other setting of the file has: `requests.memory`. */
-function createSettingNamer(paths: readonly Path[]): (path: Path) => string {
-  const counts = new Map<string, number>()
-  for (const ending of paths.flatMap(listEndings)) counts.set(ending, (counts.get(ending) ?? 0) + 1)
-  return (path) => listEndings(path).findLast((ending) => (counts.get(ending) ?? 0) <= 1) ?? formatPath(path)
-}
+/** These sections have settings of the same names as another one. */
+const sectionKeyPattern = /^(etcd|coredns|k8s|apiServer|controllerManager|scheduler|toHost|fromHost)$/
 
-function listEndings(path: Path): readonly string[] {
-  return path.slice(0, -1).map((_, index) => formatPath(path.slice(index)))
+/** A whole path is too long for a sentence, so this gives `requests.memory (etcd)`. */
+function nameSetting(path: Path): string {
+  if (path.length <= 3) return formatPath(path)
+  const section = path.slice(0, -2).findLast((key) => sectionKeyPattern.test(key)) ?? path[0]
+  return `${formatPath(path.slice(-2))} (${section})`
 }

@@ -61,7 +61,8 @@ test.each<[string, TextProblem, Finding, boolean]>([
     true,
   ],
   ['advice', problemAt('schema', 'a.b'), findingAt('store-default', 'a.b', 'info'), true],
-  ['another matter', problemAt('duplicate-key', 'a.b'), findingAt('etcd-replicas-even', 'a.b'), true],
+  ['the later key', problemAt('duplicate-key', 'a.b'), findingAt('value-key-twice', 'a.b'), true],
+  ['no finding about it', problemAt('kubernetes', 'a.b'), findingAt('etcd-replicas-even', 'c'), false],
 ])('beside %s', (_, first, other, stays) =>
   expect(omitProblemsCoveredByFindings([first], [other])).toEqual(stays ? [first] : []),
 )

@@ -1,4 +1,4 @@
-import type { Finding, Fix, Path } from '../../core/index.ts'
+import { type Finding, type Fix, isPathPrefix, type Path } from '../../core/index.ts'
 import type { TextProblem, TextFix } from '../../core/checks/language/index.ts'
 
 // The values editor has two sources of messages: problems in the text, such as syntax errors and unknown
@@ -9,11 +9,15 @@ type FixCandidate =
   | { readonly kind: 'text'; readonly title: string; readonly fix: TextFix }
   | { readonly kind: 'finding'; readonly title: string; readonly fix: Fix }
 
-const schemaRuleIds: ReadonlySet<string> = new Set(['value-key-unknown', 'value-refused'])
+const schemaRuleIds: ReadonlySet<string> = new Set([
+  'value-key-unknown',
+  'value-refused',
+  'kubernetes-rejects',
+])
 
 /**
- * Checks whether a finding reports a violation of the chart's schema. A text problem reports the same
- * violation at its exact position.
+ * Checks whether a finding reports a violation of the chart's or Kubernetes' schema. A text problem reports
+ * the same violation at its exact position.
  */
 export function isSchemaFinding({ rule }: Finding): boolean {
   return schemaRuleIds.has(rule)
@@ -28,9 +32,14 @@ export function omitProblemsCoveredByFindings(
     (finding) => finding.severity !== 'info' && !isSchemaFinding(finding),
   )
   const coveredPathKeys = new Set(coveringFindings.flatMap(({ paths }) => paths.map(toPathKey)))
+  const reportedPaths = findings.flatMap(({ paths }) => paths)
+  const isReported = (path: Path): boolean =>
+    reportedPaths.some((other) => isPathPrefix(other, path) || isPathPrefix(path, other))
   return problems.filter(({ code, path }) => {
-    // The rules see only parsed values, so no finding can explain a duplicate key.
-    if (code === 'duplicate-key') return true
+    // The finding marks the later key, and the problem the earlier one.
+    if (code === 'duplicate-key') return findings.some(({ rule }) => rule === 'value-key-twice')
+    // There is no finding if the value is in a disabled section, which Kubernetes never sees.
+    if (code === 'kubernetes' && !isReported(path)) return false
     return !coveredPathKeys.has(toPathKey(path))
   })
 }

@@ -2,7 +2,7 @@ import { resolveDeploymentMode, type Finding, type Fix } from '../../core/index.
 import type { TextFix } from '../../core/checks/language/index.ts'
 import type { LanguageService, QuickFix } from '../../editor/language-service.ts'
 import { t } from '../../i18n/index.ts'
-import { applyEditorTextToConfig, startUndoStep } from '../base/state/edit-values.ts'
+import { applyEditorTextToConfig, holdBackSyntaxError, startUndoStep } from '../base/state/edit-values.ts'
 import { needsPreview } from '../base/state/needs-preview.ts'
 import { locateFindingsInText } from '../base/routing/place-finding.ts'
 import { revealInManifests } from '../base/routing/reveal-in-output.ts'
@@ -32,7 +32,10 @@ export function createValuesLanguageService(previewFix: FixPreviewer): LanguageS
         { kind: 'complete', text, offset },
         signal,
       )
-      return reply?.kind === 'complete' ? reply.result : []
+      const completions = reply?.kind === 'complete' ? reply.result : []
+      // On a slow computer, the suggestions may arrive after the pause.
+      if (completions.length > 0) holdBackSyntaxError()
+      return completions
     },
     hover: async (text, offset, signal) => {
       const reply = await queryEditorWorker(getWizardState().catalog, { kind: 'hover', text, offset }, signal)

@@ -17,6 +17,7 @@ import {
 } from '../../core/index.ts'
 import type { ImportedRelease, ImportResult } from '../../core/exchange/import/index.ts'
 import { type TeamConfig, buildTeamPolicy } from '../../core/checks/team/index.ts'
+import { buildMergeFix } from '../../core/checks/text-findings.ts'
 import { createCliDeriveOptions } from '../command.ts'
 import { type FileRemark, listFileRemarks } from '../remarks.ts'
 import { fileRules, getRuleFields } from '../documented-rules.ts'
@@ -230,7 +231,8 @@ function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] 
     if (remark.kind === 'note') continue
     const finding = convertRemarkToFinding(remark)
     // When we save the file, we write it without the syntax defects that Helm rejects.
-    findings.push(remark.kind === 'unreadable' ? { ...finding, fix: resaveFix } : finding)
+    const fix = remark.kind === 'unreadable' ? resaveFix : buildMergeFix(importedRelease.valuesFileText ?? '')
+    findings.push(fix ? { ...finding, fix } : finding)
   }
   return findings
 }

@@ -70,7 +70,9 @@ export function toFixJson(
   if (!shouldIncludeValues) return summary
 
   const fixedValues = applyPatch(config, fix.patch).overrides
-  const redactedValues = redactValues(fixedValues, secrets)
+  // Merging repeated keys brings back ignored values, whose secrets are not among the known ones.
+  const printableValues = fix.patch.text === undefined ? fixedValues : redact(fixedValues).values
+  const redactedValues = redactValues(printableValues, secrets)
   const valuesYaml = dumpValuesYaml(context.chart.catalog, redactedValues)
   // A secret may also be a number, or a key that has only letters. `redactValues` skips those, so we search
   // the text too.

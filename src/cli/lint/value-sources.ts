@@ -1,3 +1,4 @@
+import { describeRepeatedKey } from '../../core/checks/text-findings.ts'
 import type { ImportedRelease, ImportNote } from '../../core/exchange/import/index.ts'
 import {
   type ImportedCluster,
@@ -45,11 +46,11 @@ function listDuplicateKeyNotes({ file, block, keysAboveValues }: PlaceWithValues
   const duplicateKeys = listRepeatedBlockKeys(block).filter(({ path }) =>
     doPathsOverlap(path, keysAboveValues),
   )
-  return duplicateKeys.map(({ path, line }) => ({
+  return duplicateKeys.map(({ path, earlierLine, line }) => ({
     // The kind `changed` warns that the text may be read differently than the user expects.
     kind: 'changed',
     path: path.slice(keysAboveValues.length),
-    message: `This key appears twice; Helm uses the one in line ${line}.`,
+    message: describeRepeatedKey({ path, earlierLine, line }),
     line,
     file: file.name,
   }))

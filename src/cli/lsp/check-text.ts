@@ -1,4 +1,5 @@
 import { applyPatch, type Fix } from '../../core/index.ts'
+import { updateInstallerFile } from '../../core/exchange/import/rewrite.ts'
 import type { Io } from '../command.ts'
 import type { LintedRelease } from '../lint/check.ts'
 import { isPrintedByDefault, locateFindings, type LocatedFinding } from '../lint/locate.ts'
@@ -75,6 +76,18 @@ export async function applyFixToText(documentFinding: DocumentFinding, fix: Fix)
   const { importResult } = loadedRelease
   const isDocumentReadable = config !== null && importResult.ok
   if (!isDocumentReadable) return null
+
+  const { text } = fix.patch
+  if (text !== undefined) {
+    if (importResult.isValuesFile) return loadedRelease.replaceInWholeFile(text)
+    const fileText = loadedRelease.inputFiles[0]?.text ?? ''
+    const file = await updateInstallerFile(fileText, {
+      release: config.release.name,
+      values: text,
+      version: null,
+    })
+    return file && file.text !== fileText ? loadedRelease.replaceInWholeFile(file.text) : null
+  }
 
   const fixedValues = applyPatch(config, fix.patch).overrides
   // Rewriting the file also repairs text that Helm cannot read, even if no value changes.

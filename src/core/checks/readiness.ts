@@ -116,10 +116,11 @@ export function isPurelyInformational(
 }
 
 function summariseRejection(
-  { helmRejections }: DerivedView,
+  { helmRejections, isTextUnfinished }: DerivedView,
   config: Config,
   errorFindings: readonly Finding[],
 ): ReadinessSummary | null {
+  if (isTextUnfinished) return { state: 'refused', tone: 'plain', title: t`Unfinished line` }
   const hasUnparsableYaml = config.invalidText !== null
   if (!hasUnparsableYaml && helmRejections.length === 0) return null
   const runsWithoutHelm = resolveDeploymentMode(config) !== null

@@ -6,7 +6,7 @@ import { deriveTopology } from '../cluster/topology/topology.ts'
 import type { Config } from '../config.ts'
 import type { ChartRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject } from '../text/json.ts'
-import type { KubernetesTypeProblemFinder } from './language/rejected-values.ts'
+import { findKubernetesTypeProblems, type KubernetesTypeProblemFinder } from './language/rejected-values.ts'
 import { findValuesToFillFromComments } from './values-to-fill.ts'
 import { type RenderedConfig, renderConfig, type LoadedChart } from '../chart/render-config.ts'
 import type { RenderedChartSummary, RuleInput } from './engine/rule.ts'
@@ -36,10 +36,7 @@ export interface RuleEnvironment extends Pick<RuleInput, 'unreadablePaths' | 'fi
    * The text of the values file, in which "TO FILL IN" comments mark missing values. Default: `config.text`.
    */
   readonly valuesFileText?: string | null
-  /**
-   * Finds values that Kubernetes rejects. The page does not pass this function, because its editor already
-   * marks such values.
-   */
+  /** Finds values that Kubernetes rejects. In the web page, they are always looked for. */
   readonly findKubernetesRejections?: KubernetesTypeProblemFinder
   /** Whether vCluster Platform runs the virtual cluster. */
   readonly hasVclusterPlatform?: boolean
@@ -50,6 +47,8 @@ export interface RuleEnvironment extends Pick<RuleInput, 'unreadablePaths' | 'fi
   readonly followsUpgradePlan?: boolean
   /** Whether the caller is the web page, where the user chooses the chart version from a list. */
   readonly isInWebPage?: boolean
+  /** Whether the user is in the middle of a word in the editor, so that unreadable text is no fault yet. */
+  readonly isTyping?: boolean
   /**
    * Whether the values may belong to a running virtual cluster, even if the config describes a new
    * installation. For example, a values file on the command line does not say whether it is already
@@ -128,7 +127,10 @@ function pickEnvironmentFields(environment: RuleEnvironment): OptionalFields {
   if (environment.findKubernetesRejections)
     fields.findKubernetesRejections = environment.findKubernetesRejections
   if (environment.hasVclusterPlatform === true) fields.hasVclusterPlatform = true
-  if (environment.isInWebPage === true) fields.isInWebPage = true
+  if (environment.isInWebPage === true) {
+    fields.isInWebPage = true
+    fields.findKubernetesRejections ??= findKubernetesTypeProblems
+  }
   if (environment.convertedFromDistro) fields.convertedFromDistro = environment.convertedFromDistro
   return fields
 }

@@ -2,6 +2,7 @@ import type { Path } from '../../core/text/json.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
+import type { RepeatedKeyLines } from '../../core/text/merge/repeated-keys.ts'
 import { findRepeatedKeys, type YamlNode } from '../../core/text/values/nodes.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
 import { parseYamlRoots } from '../../core/text/values/read-nodes.ts'
@@ -104,10 +105,11 @@ export function findBlockOfKey(
 }
 
 /** Lists the keys that appear again in their map, with the line of the repetition. */
-export function listRepeatedBlockKeys(block: YamlBlock): readonly Pick<Entry, 'path' | 'line'>[] {
+export function listRepeatedBlockKeys(block: YamlBlock): readonly RepeatedKeyLines[] {
   const repeatedKeys = findRepeatedKeys(block.root).slice(0, maxRepeatedKeys)
-  return repeatedKeys.map(({ path, laterKeyNode }) => ({
+  return repeatedKeys.map(({ path, earlierKeyNode, laterKeyNode }) => ({
     path,
+    earlierLine: block.offsetToFileLine(earlierKeyNode.start),
     line: block.offsetToFileLine(laterKeyNode.start),
   }))
 }

@@ -100,6 +100,8 @@ function runActionHandler(
     case 'name':
       return applyPatchWithFollowUps(config, buildRenamePatch(config, action.name), environment)
     case 'fix': {
+      // Like typing, a fix that rewrites the text gives exactly the values of that text.
+      if (patch.text !== undefined) return applyPatch(config, patch)
       // A fix that changes the backing store first answers that question, which also adapts volumes and
       // replicas.
       const { answeredConfig, remainingPatch } = answerQuestionsImpliedByFix(config, patch, environment)

@@ -1,6 +1,7 @@
 import type { ConfigPatch, Config } from '../../../core/index.ts'
 import { loadedActionsModule, dispatch } from './dispatch.ts'
-import { getWizardState } from './store.ts'
+import { runAtTypingPause } from '../../../editor/typing-pause.ts'
+import { getWizardState, setTyping } from './store.ts'
 import { yieldToEventLoop, runAfterNextFrame } from '../loading/scheduling.ts'
 
 // Applies the text of the YAML editor to the config while the user types. A short text is applied at once. A
@@ -26,8 +27,20 @@ interface CachedPatch {
 }
 let cachedPatch: CachedPatch | null = null
 
+let cancelPauseWait: (() => void) | undefined
+
+/** Keeps a half-typed word out of the findings, until the user pauses. */
+export function holdBackSyntaxError(): void {
+  setTyping(true)
+  cancelPauseWait?.()
+  cancelPauseWait = runAtTypingPause(() => setTyping(false))
+}
+
 /** Takes the editor's new text and applies it to the config, at once or after the next frame. */
 export function handleEditorTextChange(text: string): void {
+  // A syntax error that is already reported stays so while the user repairs it.
+  const { config, view } = getWizardState()
+  if (config.invalidText === null || view.isTextUnfinished) holdBackSyntaxError()
   const isAlreadyScheduled = pendingText !== null
   pendingText = text
   if (text.length < minLongTextLength) {

@@ -23,6 +23,7 @@ export {
   renderConfigManifests,
   buildPageEnvironment,
   setTeam,
+  setTyping,
   loadRulesAndTemplates,
   deriveConfigView,
   type WizardState,

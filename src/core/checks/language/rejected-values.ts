@@ -8,10 +8,6 @@ import { checkAgainstKubernetesType, type KubernetesProblem } from './kubernetes
 // The chart copies some settings, such as `tolerations`, into Kubernetes objects. This file finds those
 // settings in the values, and checks them against their Kubernetes types.
 
-/**
- * This module is loaded on demand, so the rules cannot import `findKubernetesTypeProblems`. They import only
- * this type, and receive the function as part of their input.
- */
 export type KubernetesTypeProblemFinder = typeof findKubernetesTypeProblems
 
 /** A setting that the chart passes on to Kubernetes. */

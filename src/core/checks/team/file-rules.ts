@@ -1,7 +1,4 @@
-/**
- * The IDs of the rules that only the command line reports, because they are about the text of a file or about
- * several files.
- */
+/** The IDs of the rules that are about the text of a file or about several files, and not about values. */
 export const fileRuleIds = {
   valuesUnreadable: 'values-unreadable',
   valueKeyTwice: 'value-key-twice',

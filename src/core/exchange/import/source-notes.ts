@@ -1,7 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import type { Path } from '../../text/json.ts'
-import { findRepeatedKeys } from '../../text/values/nodes.ts'
-import { indexTextPositions } from '../../text/values/positions.ts'
+import {
+  describeRepeatedKey,
+  locateRepeatedKeys,
+  type RepeatedKeyLines,
+} from '../../text/merge/repeated-keys.ts'
 import { parseYamlRoots } from '../../text/values/read-nodes.ts'
 import { findPlaceholderPaths } from '../../text/values/placeholders.ts'
 import { isSameJson } from '../../text/values/tree.ts'
@@ -13,14 +16,7 @@ import type { SubchartValues } from './subchart-values.ts'
 // Builds the remarks (`ImportNote`) that tell the user about oddities in an imported text: placeholders,
 // unused documents, the values of other charts, and duplicate keys.
 
-interface DuplicateKey {
-  readonly path: Path
-  /** The line of the second occurrence, from 1. */
-  readonly line: number
-}
-
 /** These limits keep the notes short enough to be read. */
-const maxDuplicateKeys = 50
 const maxNamesInNote = 5
 const maxNameListLength = 200
 
@@ -78,9 +74,13 @@ function createWrapperChartNote(subchart: SubchartValues): ImportNote {
  */
 export function listDuplicateKeyNotes({ document, valuesText }: FoundRelease): readonly ImportNote[] {
   const documentDuplicates = findDuplicateKeys(document.text)
-  const notes = documentDuplicates.map(({ path, line: lineInDocument }): ImportNote => {
+  const notes = documentDuplicates.map(({ path, earlierLine, line: lineInDocument }): ImportNote => {
     const lineInText = document.linesBefore + lineInDocument
-    const message = t`This key appears twice; Helm uses the one in line ${lineInText}.`
+    const message = describeRepeatedKey({
+      path,
+      earlierLine: document.linesBefore + earlierLine,
+      line: lineInText,
+    })
     return { ...createCautionNote(message, path), line: lineInText }
   })
   if (valuesText === null) return notes
@@ -88,11 +88,11 @@ export function listDuplicateKeyNotes({ document, valuesText }: FoundRelease): r
   // differ from the document's text, because they are indented or quoted there.
   if (document.text.includes(valuesText)) return notes
 
-  for (const { path, line: lineInValues } of findDuplicateKeys(valuesText)) {
+  for (const { path, earlierLine, line: lineInValues } of findDuplicateKeys(valuesText)) {
     // In the document, the same key has a longer path, such as `spec.values.a` for `a`.
     const isAlreadyReported = documentDuplicates.some((duplicate) => doesPathEndWith(duplicate.path, path))
     if (isAlreadyReported) continue
-    const message = t`This key appears twice; Helm uses the one in line ${lineInValues} of the values.`
+    const message = t`This key appears in lines ${earlierLine} and ${lineInValues} of the values; Helm ignores the first one.`
     notes.push(createCautionNote(message, path))
   }
   return notes
@@ -106,13 +106,7 @@ function doesPathEndWith(path: Path, suffix: Path): boolean {
  * Lists the duplicate keys in the first document of a YAML text, in order. A text that is not valid YAML by
  * itself, such as Terraform or the output of Helm, has none.
  */
-export function findDuplicateKeys(text: string): readonly DuplicateKey[] {
+export function findDuplicateKeys(text: string): readonly RepeatedKeyLines[] {
   const [root] = parseYamlRoots(extractFirstDocument(text))
-  if (!root) return []
-  const positions = indexTextPositions(text)
-  const repeatedKeys = findRepeatedKeys(root).slice(0, maxDuplicateKeys)
-  return repeatedKeys.map(({ path, laterKeyNode }) => ({
-    path,
-    line: positions.toSpan(laterKeyNode.start, laterKeyNode.end).startLine,
-  }))
+  return locateRepeatedKeys(text, root ?? null)
 }

@@ -1,13 +1,13 @@
 import { asMap, type JsonObject, type Path } from '../../text/json.ts'
 import { mergeRepeatedKeys } from '../../text/merge/merge-repeated-keys.ts'
 import { finishMerge, listBlockEdits } from '../../text/merge/merge-text.ts'
-import { mergeValues } from '../../text/merge/merge-values.ts'
+import { joinValues, listMergeChanges } from '../../text/merge/merge-values.ts'
 import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { splitDocuments } from '../../text/values/documents.ts'
 import { findSourceLine, type YamlChild, type YamlNode } from '../../text/values/nodes.ts'
 import { parseValuesDocumentCached, type ValuesDocument } from '../../text/values/read-document.ts'
 import { spliceDocument } from '../../text/values/splice-document.ts'
-import { getAtPath } from '../../text/values/tree.ts'
+import { getAtPath, type PathChange } from '../../text/values/tree.ts'
 import { listStartingPointCommentReplacements } from './starting-point-comments.ts'
 
 // Helm uses only the last of two equal keys, so a pasted `controlPlane:` would cancel the one in the file.
@@ -23,8 +23,7 @@ export interface Paste {
 
 export interface MergedPaste {
   readonly text: string
-  readonly oldValues: JsonObject
-  readonly values: JsonObject
+  readonly changes: readonly PathChange[]
 }
 
 /**
@@ -47,7 +46,7 @@ export function mergePaste(paste: Paste, chartDefaults: JsonObject): MergedPaste
       countKnownKeys(snippet.values, chartDefaults)
   if (isInBlockString || fitsAtCursor) return null
 
-  const values = asMap(mergeValues(file.values, snippet.values, snippet.root))
+  const values = asMap(joinValues(file.values, snippet.values, snippet.root))
   const edits = listBlockEdits(
     { document: file, node: file.root, value: file.values },
     { document: snippet, node: snippet.root, value: snippet.values },
@@ -59,7 +58,7 @@ export function mergePaste(paste: Paste, chartDefaults: JsonObject): MergedPaste
     valuesBefore: computeEffectiveValues(chartDefaults, oldValues),
     valuesAfter: computeEffectiveValues(chartDefaults, values),
   })
-  return { text: spliceDocument(merged, commentUpdates), oldValues, values: merged.values }
+  return { text: spliceDocument(merged, commentUpdates), changes: listMergeChanges(oldValues, merged.values) }
 }
 
 const getColumn = (source: string, offset: number): number => offset - findSourceLine(source, offset).start

@@ -4,7 +4,7 @@ import { parseValuesDocumentCached, type ValuesDocument } from '../values/read-d
 import { assembleFileText, spliceDocument } from '../values/splice-document.ts'
 import { getAtPath, setAtPath } from '../values/tree.ts'
 import { finishMerge, listEntries, listEntryEdits } from './merge-text.ts'
-import { mergeValues } from './merge-values.ts'
+import { joinValues } from './merge-values.ts'
 
 // Merges each repetition of a key into its first occurrence. The repetitions first get keys of their own,
 // so that the parser returns the values of all occurrences, with their aliases resolved.
@@ -64,7 +64,7 @@ function mergeRepetition(
 ): string {
   const map = asMap(getAtPath(document.values, parentPath))
   const { [child.key]: laterValue = null, ...rest } = map
-  const mergedMap = { ...rest, [key]: mergeValues(getAtPath(map, [key]), laterValue, child.value) }
+  const mergedMap = { ...rest, [key]: joinValues(getAtPath(map, [key]), laterValue, child.value) }
   const values = parentPath.length === 0 ? mergedMap : setAtPath(document.values, parentPath, mergedMap)
   const entries = listEntries({ document, node: parent, value: map })
   const earlier = entries.find(({ id }) => id === key)

@@ -6,7 +6,7 @@ import { patchValuesText } from '../values/patch-text.ts'
 import { parseValuesDocumentCached, type ValuesDocument } from '../values/read-document.ts'
 import { assembleFileText } from '../values/splice-document.ts'
 import { getAtPath, isSameJson } from '../values/tree.ts'
-import { identifyItem, isJoinableList, mergeValues } from './merge-values.ts'
+import { identifyItem, isJoinableList, joinValues } from './merge-values.ts'
 
 // Moves the lines of a later block into an earlier one, so that both keep their comments and spelling, such
 // as `0644`. What lines cannot express, such as a merge into `{a: 1}`, is left to `patchValuesText`.
@@ -123,7 +123,7 @@ export function listEntryEdits(earlier: Entry, later: Entry): readonly TextRepla
     return [insertAbove(outerComments, earlierComments), ...listBlockEdits(earlier, later)]
   }
 
-  const merged = isItem ? later.value : mergeValues(earlier.value, later.value, later.node)
+  const merged = isItem ? later.value : joinValues(earlier.value, later.value, later.node)
   const isReplaced = isSameJson(merged, later.value) && !isSameJson(merged, earlier.value)
   if (!isReplaced) return [insertAbove(listComments(later.document, later.start, later.end), earlierComments)]
 

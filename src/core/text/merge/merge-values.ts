@@ -45,7 +45,7 @@ function groupItems(items: JsonArray): ReadonlyMap<string, JsonArray> {
  * Merges maps, joins lists of flags and of named items, and otherwise takes the later value.
  * @param laterNode tells a key with nothing below it, which changes nothing, from a written `null`
  */
-export function mergeValues(earlier: Json | undefined, later: Json, laterNode: YamlNode | null): Json {
+export function joinValues(earlier: Json | undefined, later: Json, laterNode: YamlNode | null): Json {
   if (earlier === undefined) return later
   if (later === null && laterNode?.kind === 'empty') return earlier
   if (isJoinableList(earlier) && isJoinableList(later)) return joinLists(earlier, later)
@@ -53,7 +53,7 @@ export function mergeValues(earlier: Json | undefined, later: Json, laterNode: Y
   const merged = { ...earlier }
   for (const [key, value] of Object.entries(later)) {
     const node = laterNode && findYamlNode(laterNode, [key])
-    setOwnProperty(merged, key, mergeValues(getAtPath(earlier, [key]), value, node))
+    setOwnProperty(merged, key, joinValues(getAtPath(earlier, [key]), value, node))
   }
   return merged
 }

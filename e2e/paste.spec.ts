@@ -1,0 +1,80 @@
+import type { Page } from '@playwright/test'
+import { expect, test } from './page.ts'
+
+const snippet = `controlPlane:
+  distro:
+    k8s:
+      apiServer:
+        # Keep events for a day
+        extraArgs:
+          - --event-ttl=24h
+  statefulSet:
+    highAvailability:
+      replicas: 5
+`
+const sentence = /It adds 1 setting, and changes \S+replicas \(controlPlane\) from 3 to 5\./
+
+async function paste(page: Page, text: string, selectionKey = 'End'): Promise<void> {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
+  await page.locator('[data-values-editor]').locator('textarea, .native-edit-context').first().focus()
+  await page.keyboard.press(`ControlOrMeta+${selectionKey}`)
+  await page.keyboard.press('ControlOrMeta+v')
+}
+
+test('a pasted snippet is merged; pasted as text, it gets a finding whose fix merges it', async ({
+  wizard,
+  page,
+}) => {
+  await wizard.open('findings')
+  await wizard.whole()
+  await expect(page.getByTestId('code-pane')).toBeVisible()
+  const notice = page.getByTestId('paste-notice')
+  const original = await wizard.values()
+  await paste(page, snippet)
+  await expect(notice).toContainText(sentence)
+  await expect(page.locator('.wizard-marked-line').first()).toBeVisible()
+  expect(await wizard.values()).toContain('# Keep events for a day')
+  await notice.getByRole('button', { name: 'Undo' }).click()
+  await expect(page.getByTestId('code-pane').locator(':focus')).toHaveCount(1)
+  expect(await wizard.values()).toBe(original)
+
+  await paste(page, snippet)
+  await notice.getByRole('button', { name: 'Paste as text' }).click()
+  expect(await wizard.values()).toBe(original + snippet)
+  const finding = page.locator('[data-finding="value-key-twice"]')
+  await expect(finding).toContainText(/appears in lines \d+ and \d+/)
+  await finding.getByRole('button', { name: 'Merge the repeated keys' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Apply' }).click()
+  await expect(finding).toHaveCount(0)
+  expect((await wizard.values()).match(/^controlPlane:|backingStore:|replicas: 5/gm)).toHaveLength(3)
+})
+
+test('a typo in a list item and an abandoned key are reported at their lines', async ({ wizard, page }) => {
+  await wizard.open('findings')
+  await wizard.whole()
+  await expect(page.getByTestId('code-pane')).toBeVisible()
+  await paste(
+    page,
+    'controlPlane:\n  statefulSet:\n    env:\n      - name: A\n        value: b\n        vaule: c\n',
+    'a',
+  )
+  await expect(page.getByRole('alert').filter({ hasText: 'Line 6' })).toBeVisible()
+  await expect(page.locator('.squiggly-error')).toHaveCount(1)
+  await paste(page, 'controlPlane:\n  statefulSet:\n    highAvailability:\n      replicas: 1\n      ', 'a')
+  await page.keyboard.type('lea')
+  await expect(page.locator('.suggest-widget.visible')).toBeVisible()
+  await expect(page.getByText('Helm rejects this file')).toHaveCount(0)
+  await page.keyboard.press('Escape')
+  await expect(page.locator('[data-finding="values-unreadable"]')).toContainText('Line 5')
+})
+
+test('the plain editor of a phone merges too', async ({ wizard, page }) => {
+  await page.setViewportSize({ width: 390, height: 800 })
+  await page.goto('./#output')
+  await page.getByRole('button', { name: 'Edit', exact: true }).click()
+  await expect(page.getByTestId('paste-notice')).toBeAttached()
+  await paste(page, snippet)
+  await expect(page.getByTestId('paste-notice')).toContainText(sentence)
+  wizard.expectClean()
+})
