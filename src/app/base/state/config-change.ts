@@ -1,5 +1,11 @@
 import type { Catalog, Config, DerivedView } from '../../../core/index.ts'
-import { getWizardState, showConfig, showValuesEarlyIfPossible, type UndoHistory } from './wizard-state.ts'
+import {
+  getViewBeforeUndoStep,
+  getWizardState,
+  showConfig,
+  showValuesEarlyIfPossible,
+  type UndoHistory,
+} from './wizard-state.ts'
 
 // Changes the config of the page and keeps the undo history.
 //
@@ -66,7 +72,7 @@ function chooseViewBeforeEdit(change: ConfigChange): DerivedView | null {
   const currentState = getWizardState()
   // `config.text` is the values file as the user last typed or pasted it. Edits in the form leave it alone.
   const isWrittenByHand = change.config.text !== currentState.config.text
-  return isWrittenByHand ? null : currentState.view
+  return isWrittenByHand ? null : getViewBeforeUndoStep(currentState, change.history)
 }
 
 /**

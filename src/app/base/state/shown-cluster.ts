@@ -85,7 +85,9 @@ export function getMemberState(state: WizardState, memberName: string): WizardSt
   if (cachedMember?.memberName === memberName) {
     const isConfigUnchanged = cachedMember.fleetConfig === state.config
     if (isConfigUnchanged) return cachedMember.memberState
-    viewBeforeEdit = cachedMember.memberState.view
+    const { memberState: lastState } = cachedMember
+    const continuesUndoStep = lastState.undoStack === state.undoStack
+    viewBeforeEdit = continuesUndoStep ? lastState.viewBeforeEdit : lastState.view
   }
   const memberState = { ...deriveMemberState(state, memberName), viewBeforeEdit }
   cachedMember = { memberName, fleetConfig: state.config, memberState }

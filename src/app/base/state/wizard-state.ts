@@ -68,6 +68,11 @@ function getSettledState(state: WizardState): WizardState {
   return state.stateBeforePendingEdit ?? state
 }
 
+/** The keys typed in one field leave the undo stack as it is, and count as one edit. */
+export function getViewBeforeUndoStep(state: WizardState, { undoStack }: UndoHistory): DerivedView | null {
+  return undoStack === state.undoStack ? state.viewBeforeEdit : getSettledState(state).view
+}
+
 // At first, the page shows findings that were computed for `initialConfig` at build time. They are wrong for
 // any other state.
 wizardStore.subscribe((state, previousState) => {
@@ -85,6 +90,7 @@ export function getWizardState(): WizardState {
 }
 
 let team: TeamPolicy | undefined
+let isTyping = false
 
 /** The inputs of the rules besides the config. */
 export const buildPageEnvironment = (): DeriveOptions => ({
@@ -94,7 +100,14 @@ export const buildPageEnvironment = (): DeriveOptions => ({
   // The page has a plan that upgrades a running cluster by one minor version at a time.
   followsUpgradePlan: true,
   isInWebPage: true,
+  isTyping,
 })
+
+export function setTyping(isTypingNow: boolean): void {
+  if (isTyping === isTypingNow) return
+  isTyping = isTypingNow
+  if (wizardStore.getState()?.config.invalidText) recomputeOutputs()
+}
 
 /** Sets a team's rules and its handling of accepted findings, and derives the view again. */
 export function setTeam(teamPolicy: TeamPolicy | undefined): void {
@@ -182,7 +195,7 @@ export function showValuesEarlyIfPossible(config: Config, history: UndoHistory):
       ...history,
       config,
       view,
-      viewBeforeEdit: settledState.view,
+      viewBeforeEdit: getViewBeforeUndoStep(state, history),
       stateBeforePendingEdit: settledState,
     },
     true,

@@ -1,0 +1,64 @@
+import { act, screen, waitFor, within } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { buildBackupJobManifest, defaultBackupJob } from '../../core/index.ts'
+import { firstVisit } from '../../wizard/actions/wander.fixture.ts'
+import { findStepForFinding } from '../base/routing/step-of-finding.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { getWizardState } from '../base/state/store.ts'
+import { openPage } from '../page.fixture.tsx'
+import { formatTotalFootprint } from '../summary/totals.ts'
+
+const form = () => within(screen.getByRole('form'))
+const openPersistence = () => openPage({ at: 'persistence', config: firstVisit() })
+const listFaults = () => getWizardState().view.findings.filter(({ severity }) => severity !== 'info')
+
+test('the fix for an existing claim puts the data on that claim', async () => {
+  const { user, values } = await openPersistence()
+  await user.click(form().getByRole('radio', { name: 'Existing claim' }))
+  await user.type(await form().findByLabelText('Claim name'), 'my-data')
+  await user.click(await form().findByRole('button', { name: /^Use SQLite on this volume/ }))
+  await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Apply' }))
+  await waitFor(() => expect(values()).not.toMatch(/etcd|size:/))
+  expect(values()).toContain('claimName: my-data')
+  expect(formatTotalFootprint(getWizardState().view, 1)).toContain('existing volume')
+  expect(listFaults().filter(({ rule }) => rule.startsWith('datavolume'))).toEqual([])
+})
+
+test('a storage class that is typed key by key is one change', async () => {
+  const { user, values } = await openPersistence()
+  const valuesBefore = values()
+  await user.click(form().getByRole('combobox', { name: /^Storage class/ }))
+  for (const key of 'fast-ssd') {
+    await user.keyboard(key)
+    await waitFor(() => expect(getWizardState().stateBeforePendingEdit).toBeNull())
+  }
+  expect(values()).toContain('fast-ssd')
+  expect(getWizardState().viewBeforeEdit?.valuesYaml).toBe(valuesBefore)
+})
+
+test('a finding about the backup job is shown at the backups', async () => {
+  await openPersistence()
+  const path = ['experimental', 'deploy', 'host', 'manifestsTemplate']
+  const value = buildBackupJobManifest({ ...defaultBackupJob, schedule: '0 3 * *' })
+  act(() => dispatchEdit({ edits: [{ op: 'set', path, value }] }))
+  await form().findByText('Scheduled backups will fail')
+  expect(
+    listFaults()
+      .filter(({ rule }) => rule === 'backup-job-broken')
+      .map((finding) => findStepForFinding(finding, getWizardState())),
+  ).toEqual(['persistence'])
+})
+
+test('a warning without a fix can be accepted at its field', async () => {
+  const { user, values } = await openPage({ at: 'backing-store' })
+  await user.click(form().getByRole('radio', { name: /^External database/ }))
+  await user.type(await form().findByLabelText('Connection string'), 'postgres://u:k7x@db.corp/v')
+  const warning = (await form().findByText(/Keep the file out of Git, and/)).closest<HTMLElement>(
+    '[data-severity]',
+  )
+  await user.click(within(warning ?? document.body).getByRole('button', { name: 'Accept…' }))
+  await user.type(await screen.findByLabelText('Reason'), 'A test')
+  await user.click(screen.getByRole('button', { name: 'Accept' }))
+  await waitFor(() => expect(form().queryByText('Database password in plain text')).toBeNull())
+  expect(values()).toContain('A test')
+})
