@@ -170,9 +170,10 @@ export function finishMerge(
   return assembleFileText(merged, merged.source + [...lostComments, ''].join(merged.eol))
 }
 
+const getDepth = ({ text }: TextReplacement): number => /^ *(?=[^\s#])/m.exec(text)?.[0].length ?? -1
+
 /** Of several insertions at one offset, the deepest goes first, because it continues the block above. */
 function applyEdits(source: string, edits: readonly TextReplacement[]): string {
-  const getDepth = ({ text }: TextReplacement): number => /^ *(?=[^\s#])/m.exec(text)?.[0].length ?? -1
   const sortedEdits = edits.toSorted(
     (a, b) => a.start - b.start || a.end - b.end || getDepth(b) - getDepth(a),
   )
