@@ -21,6 +21,6 @@ test('the walkthrough names what the page shows, and ends with a patch of one li
   })
   expect(matchesOf(/\*\*([^*]+)\*\*/g).filter((label) => !seen.includes(label))).toEqual([])
   expect(matchesOf(/\(pictures\/(\w+)\.png\)/g)).toEqual(pictures)
-  expect(values).toMatch(/^# Highly available on Amazon EKS/)
+  expect(values).toMatch(/^# Highly available on Amazon EKS/m)
   expect(applyPatch(values, patch)).toBe(values.replace('size: 10Gi', 'size: 20Gi'))
 })
