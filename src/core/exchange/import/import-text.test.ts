@@ -43,7 +43,7 @@ async function words(text: string, options?: ImportOptions): Promise<string> {
 describe('notes', () => {
   test.each([
     ['values-typo.yaml', 'Did you mean "statefulSet"?'],
-    ['values-duplicates.yaml', 'line 5'],
+    ['values-duplicates.yaml', 'lines 4 and 5'],
     ['legacy-in-present.yaml', 'format before 0.20'],
     ['flux-v2.yaml', 'Namespace team-a, HelmRepository loft'],
     ['flux-v2.yaml', 'Secret vcluster-platform, key platform.yaml'],
@@ -67,7 +67,7 @@ describe('notes', () => {
       'enabled: true',
       'enabled: true\n              enabled: false',
     )
-    expect(await words(text)).toContain('line 6 of the values')
+    expect(await words(text)).toContain('lines 5 and 6 of the values')
   })
 })
 
