@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test'
+import { readFileSync } from 'node:fs'
+import { parse } from 'yaml'
 import { expect, test } from './page.ts'
 
 const snippet = `controlPlane:
@@ -77,4 +79,41 @@ test('the plain editor of a phone merges too', async ({ wizard, page }) => {
   await paste(page, snippet)
   await expect(page.getByTestId('paste-notice')).toContainText(sentence)
   wizard.expectClean()
+})
+
+test('at 200% zoom, three snippets and the form end in the file and its command @journey', async ({
+  wizard,
+  page,
+}) => {
+  await page.setViewportSize({ width: 720, height: 450 })
+  await wizard.open('persistence')
+  await page.getByRole('main').getByLabel('Size', { exact: true }).first().fill('50Gi')
+  await page.getByRole('link', { name: /^Result/ }).click()
+  await page.getByRole('button', { name: 'Edit', exact: true }).click()
+  await expect(page.getByTestId('paste-notice')).toBeAttached()
+  await paste(page, 'sync:\n  toHost:\n    ingresses:\n      enabled: true\n')
+  await paste(page, 'controlPlane:\n  proxy:\n    extraSANs: [shop.example.com]\n')
+  await paste(page, snippet)
+  await expect(page.getByTestId('paste-notice')).toContainText(sentence)
+  const code = await page.locator('[data-values-editor] textarea').boundingBox()
+  expect(code?.height).toBeGreaterThanOrEqual(0.4 * 450)
+
+  await page.goto('./#install')
+  const main = page.getByRole('main')
+  const download = page.waitForEvent('download')
+  await main
+    .getByRole('button', { name: /^Download/ })
+    .first()
+    .click()
+  const values = readFileSync(await (await download).path(), 'utf8')
+  expect(parse(values)).toMatchObject({
+    sync: { toHost: { ingresses: { enabled: true } } },
+    controlPlane: {
+      proxy: { extraSANs: ['shop.example.com'] },
+      statefulSet: { highAvailability: { replicas: 5 } },
+      backingStore: { etcd: { deploy: { enabled: true } } },
+    },
+  })
+  expect(values).toContain('size: 50Gi')
+  await expect(main).toContainText(/helm install my-vcluster [^]*--values=values\.yaml/)
 })
