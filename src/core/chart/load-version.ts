@@ -1,20 +1,17 @@
-import {
-  type Catalog,
-  getCatalogOfExactVersion,
-  loadCatalog,
-  chartMinorsNewestFirst,
-} from './catalog/catalog.ts'
+import { type Catalog, getCatalogOfExactVersion, loadCatalog } from './catalog/catalog.ts'
 import { prepareValidation, validateValues } from './catalog/validate.ts'
 import type { Chart, RenderInput, RenderResult } from './render/chart.ts'
 import type { ChartTemplates, Template } from './render/context.ts'
 import { renderTemplates } from './render/render.ts'
 import { renderTemplatesCached } from './render/render-cache.ts'
 import type { LoadedChart } from './render-config.ts'
-import { compareMinors } from '../text/formats/minor.ts'
+import { compareMinors, isChartPackageId } from '../text/formats/minor.ts'
 import { portableRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject } from '../text/json.ts'
 import { computeEffectiveValues } from '../text/values/coalesce.ts'
 import { createTrialTemplates } from './render/trial-templates.ts'
+import { listOfferedChartIds } from './releases/resolve-version.ts'
+import { loadListedChart } from './releases/load-listed.ts'
 
 // Loads a supported chart version on demand: its catalog (defaults and schema) and its templates, which are
 // ported to TypeScript.
@@ -46,7 +43,8 @@ const templateImportersByMinor: Readonly<Record<string, () => Promise<{ chart: C
 }
 
 /**
- * Loads the catalog and templates of a chart minor version (`0.36`). Returns null if it is not supported.
+ * Loads the chart with an ID from `resolveVersion`: a built-in minor version (`0.36`) or a listed package.
+ * Returns null for any other.
  * @param runningMinor the minor version of the running virtual cluster. If it differs, that chart and those
  *   in between are loaded too.
  */
@@ -54,15 +52,18 @@ export async function loadChartOfMinor(
   minor: string,
   runningMinor: string = minor,
 ): Promise<LoadedChart | null> {
-  const [catalog, templates] = await Promise.all([loadCatalog(minor), loadTemplates(minor)])
-  if (!catalog || !templates) return null
-  const loadedChart = { catalog, chart: createBuiltInChart(catalog, templates) }
-  if (runningMinor === minor) return loadedChart
+  const loadedChart = await (isChartPackageId(minor) ? loadListedChart(minor) : loadBuiltInChart(minor))
+  if (!loadedChart || runningMinor === minor) return loadedChart
   return {
     ...loadedChart,
     runningChart: await loadChartOfMinor(runningMinor),
     intermediateCharts: await loadIntermediateCharts(runningMinor, minor),
   }
+}
+
+async function loadBuiltInChart(minor: string): Promise<LoadedChart | null> {
+  const [catalog, templates] = await Promise.all([loadCatalog(minor), loadTemplates(minor)])
+  return catalog && templates && { catalog, chart: createBuiltInChart(catalog, templates) }
 }
 
 /** Loads the templates of a chart minor version (`0.36`). Returns null if it is not supported. */
@@ -82,7 +83,7 @@ export async function loadIntermediateCharts(
   oldMinor: string,
   newMinor: string,
 ): Promise<readonly LoadedChart[]> {
-  const minorsOldestFirst = chartMinorsNewestFirst.toReversed()
+  const minorsOldestFirst = listOfferedChartIds().toReversed()
   const intermediateMinors = minorsOldestFirst.filter(
     (minor) => compareMinors(minor, oldMinor) > 0 && compareMinors(minor, newMinor) < 0,
   )

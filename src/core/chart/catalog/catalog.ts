@@ -95,10 +95,12 @@ export const chartMinorsNewestStableFirst: readonly string[] = [
   ...releaseCandidateMinors,
 ]
 
-/** Loads the catalog of a chart minor version (`0.36`). Returns null if the version is not supported. */
+/** Loads the catalog of a built-in minor version (`0.36`) or of a listed package's ID; otherwise null. */
 export async function loadCatalog(minor: string): Promise<Catalog | null> {
   const importer = Object.hasOwn(catalogImporters, minor) ? catalogImporters[minor] : undefined
-  return importer ? ((await importer()).default as Catalog) : null
+  if (importer) return (await importer()).default as Catalog
+  const { loadListedChart } = await import('../releases/load-listed.ts')
+  return (await loadListedChart(minor))?.catalog ?? null
 }
 
 /**

@@ -11,6 +11,9 @@ export function parseMinorNumber(version: string | null | undefined): number | n
   return minorText === undefined ? null : Number(minorText)
 }
 
+/** Returns `0.39` for `v0.39.1` and for `0.39.1@<hash>`; empty if the text starts with no version. */
+export const toMinor = (version: string): string => /^v?(\d+\.\d+)/.exec(version)?.[1] ?? ''
+
 /** Returns the patch release of a version: 7 for `0.37.7`, or null if there is none. */
 export function parsePatchNumber(version: string): number | null {
   const patchText = /^v?\d+\.\d+\.(?<patch>\d+)/.exec(version)?.groups?.['patch']

@@ -1,0 +1,25 @@
+import type { LoadedChart } from '../render-config.ts'
+import type { ListedChart } from './listed-chart.ts'
+
+// The core cannot read files, so the page and the command line give it the releases that are not built in.
+
+export interface ChartSource {
+  /** Newest first. */
+  readonly listed: readonly ListedChart[]
+  /**
+   * Reads a package and opens it, as `openChartPackage` does. Returns null if it is not available now. The
+   * core keeps the result for as long as the entry exists.
+   */
+  readonly openPackage: (entry: ListedChart) => Promise<LoadedChart | null>
+}
+
+const noCharts: readonly ListedChart[] = []
+
+export let getChartSource: () => ChartSource | undefined = () => undefined
+
+/** Takes a function, so that library calls that run at the same time can each have a source of their own. */
+export function provideChartSource(getSource: typeof getChartSource): void {
+  getChartSource = getSource
+}
+
+export const getListedCharts = (): readonly ListedChart[] => getChartSource()?.listed ?? noCharts
