@@ -9,6 +9,7 @@ import {
 import { type RequestSchema, parseWithSchema } from '../core/text/requests/fields.ts'
 import { toLogSafeJson } from './safe-text.ts'
 import { KnownSecrets } from './secrets/known-secrets.ts'
+import { UsageError } from './usage-error.ts'
 
 // The part of `--batch` that all commands share. Each line of the input is a request in JSON, and gets one
 // line of JSON as its answer: the result of the command, or an error.
@@ -69,6 +70,9 @@ async function answerLine<Request>(line: string, handler: BatchHandler<Request>)
     const result = await handler.answerRequest(validation.request)
     return { id, ...result }
   } catch (error) {
+    // For example, the package of the requested chart is damaged.
+    if (error instanceof UsageError)
+      return { id, error: toErrorField({ kind: 'schema', message: error.message }) }
     const message = `Internal error in vcluster-wizard: ${String(error)}`
     return { id, error: toErrorField({ kind: 'fault', message }) }
   }

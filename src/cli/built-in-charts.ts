@@ -1,4 +1,5 @@
 import { loadChartOfMinor } from '../core/chart/load-version.ts'
+import { isNewerThanRules, resolveVersion } from '../core/chart/releases/resolve-version.ts'
 import {
   getCatalogOfExactVersion,
   canRenderChartExactly,
@@ -6,13 +7,15 @@ import {
   chartMinorsNewestFirst,
 } from '../core/index.ts'
 import type { ReadingIo } from './command.ts'
+import { getChartsFolder } from './options/charts-scope.ts'
+import { formatPullCommand } from './options/pull-command.ts'
 import { UsageError } from './usage-error.ts'
 
-// Loads one of the charts that are built into the command line, by a version as users write it. It warns
+// Loads a built-in chart, or its package from `--charts`, by a version as users write it. It warns
 // about patch releases whose real chart has not been compared with the built-in one.
 
-/** Splits `0.36.0-rc.1` into the minor version `0.36` and the optional suffix `.0-rc.1`. */
-const versionPattern = /^(?<minor>\d+\.\d+)(?<patchSuffix>\.\d+(?:-[\w.]+)?)?$/
+/** Matches `0.36`, `0.36.0` and `0.36.0-rc.1`. */
+const versionPattern = /^\d+\.\d+(?:\.\d+(?:-[\w.]+)?)?$/
 
 /** Matches the `vcluster-` or `v` before a version number. */
 const versionPrefixPattern = /^(?:vcluster-)?v?(?=\d+\.\d)/
@@ -27,23 +30,28 @@ const warnedVersionsByRun = new WeakMap<ReadingIo, Set<string>>()
 
 /**
  * Loads a chart by minor version (`0.36`) or by any of its patch releases (`0.36.0`), as `helm list` shows
- * it; null if there is none.
+ * it, or by the ID of a package; null if there is none.
+ * @throws UsageError if its package cannot be used
  */
-export async function loadBuiltInChart(versionText: string): Promise<LoadedChart | null> {
-  const { minor = '', patchSuffix } = versionPattern.exec(stripVersionPrefix(versionText))?.groups ?? {}
+export async function loadChartVersion(versionText: string): Promise<LoadedChart | null> {
+  const version = stripVersionPrefix(versionText)
+  if (!versionPattern.test(version.replace(/@\w+$/, ''))) return null
+  const { kind, id, minor } = resolveVersion(version)
+  if (kind === 'unknown') return null
+  if (kind === 'listed') return loadChartOfMinor(id)
   const chart = chartsByMinor.get(minor) ?? (await loadChartOfMinor(minor))
   if (!chart) return null
   chartsByMinor.set(minor, chart)
-  const patchVersion = patchSuffix === undefined ? undefined : minor + patchSuffix
+  const patchVersion = version === minor ? undefined : version
   return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, patchVersion) }
 }
 
 /**
- * Like `loadBuiltInChart`, for a version that the user typed as an option.
+ * Like `loadChartVersion`, for a version that the user typed as an option.
  * @throws UsageError if there is no such chart
  */
-export async function loadBuiltInChartOrThrow(versionText: string): Promise<LoadedChart> {
-  const chart = await loadBuiltInChart(versionText)
+export async function loadChartVersionOrThrow(versionText: string): Promise<LoadedChart> {
+  const chart = await loadChartVersion(versionText)
   if (!chart) throw new UsageError(describeUnknownChart(versionText))
   return chart
 }
@@ -68,7 +76,8 @@ export function warnIfChartUnverified(io: ReadingIo, { catalog }: LoadedChart): 
  * Like `warnIfChartUnverified`, for a version as the user wrote it. Ignores any other text, such as a path.
  */
 export async function warnIfVersionUnverified(io: ReadingIo, versionText: string | undefined): Promise<void> {
-  const chart = await loadBuiltInChart(versionText ?? '')
+  if (resolveVersion(stripVersionPrefix(versionText ?? '')).kind !== 'built-in') return
+  const chart = await loadChartVersion(versionText ?? '')
   if (chart) warnIfChartUnverified(io, chart)
 }
 
@@ -76,5 +85,19 @@ export async function warnIfVersionUnverified(io: ReadingIo, versionText: string
 export function describeUnknownChart(versionText: string): string {
   const oldestMinor = chartMinorsNewestFirst.at(-1)
   const newestMinor = chartMinorsNewestFirst[0]
-  return `unknown chart version ${JSON.stringify(versionText)}; available: ${oldestMinor} to ${newestMinor}, and their patch releases`
+  const message = `unknown chart version ${JSON.stringify(versionText)}; available: ${oldestMinor} to ${newestMinor}, and their patch releases`
+  const version = stripVersionPrefix(versionText)
+  const mayHavePackage = versionPattern.test(version) && isNewerThanRules(version)
+  return mayHavePackage ? `${message}. ${describeHowToFetch(version)}` : message
 }
+
+/** Says how to supply the package of a version. The command comes last, so that it is easy to copy. */
+export function describeHowToFetch(version: string): string {
+  const folder = getChartsFolder()
+  if (folder === undefined)
+    return `Fetch its package, and add --charts charts: mkdir -p charts && ${formatPullCommand(version, 'charts')}`
+  const file = `vcluster-${version}${version === resolveVersion(version).minor ? '.*' : ''}.tgz`
+  return `There is no ${file} in ${folder}. Fetch that package: ${formatPullCommand(version, folder)}`
+}
+
+export { loadChartVersion as loadBuiltInChart, loadChartVersionOrThrow as loadBuiltInChartOrThrow }

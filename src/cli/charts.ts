@@ -7,7 +7,7 @@ import {
 import type { OpenedChartPackage } from '../core/chart/package/open-package.ts'
 import { type ReadingIo } from './command.ts'
 import { getErrorMessage, UsageError } from './usage-error.ts'
-import { loadBuiltInChartOrThrow } from './built-in-charts.ts'
+import { loadChartVersionOrThrow } from './built-in-charts.ts'
 
 // Resolves the option `--chart`, which is either a built-in version or the path of the user's own chart.
 
@@ -40,7 +40,7 @@ export async function loadChartOption(
     const userChart = await openUserChart(io, versionOrPath)
     return { chart: userChart, userChart }
   }
-  return { chart: await loadBuiltInChartOrThrow(versionOrPath), userChart: null }
+  return { chart: await loadChartVersionOrThrow(versionOrPath), userChart: null }
 }
 
 /**

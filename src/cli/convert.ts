@@ -18,6 +18,7 @@ import { printUnredacted, type ReadingIo } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { toPrintableLine } from './safe-text.ts'
 import { loadChartOption, findBuiltInMinorOrNewest } from './charts.ts'
+import { chartsOption } from './options/common.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import { readPathOrText } from './read-input.ts'
@@ -49,6 +50,7 @@ const options = {
     help: 'target chart version',
     defaultDescription: `from the file, else ${chartMinorsNewestStableFirst[0]} or the latest possible one`,
   },
+  charts: chartsOption,
   distro: {
     type: 'choice',
     argument: 'WORD',

@@ -7,7 +7,7 @@ import { lensFieldsByElementId } from '../wizard/steps/field-index.ts'
 import { documentedRules } from './documented-rules.ts'
 import { toLogSafeText } from './safe-text.ts'
 import { UsageError } from './usage-error.ts'
-import { loadBuiltInChartOrThrow } from './built-in-charts.ts'
+import { loadChartVersionOrThrow } from './built-in-charts.ts'
 import { type SearchIndex, buildSearchIndex } from '../wizard/search/search-index.ts'
 import { describeSettingAtPath, formatFirstRules } from './describe-setting.ts'
 
@@ -32,7 +32,7 @@ const flagSeparator = '/--'
  * @throws UsageError if nothing matches
  */
 export async function explainSettings(query: string, chartVersion: string): Promise<string> {
-  const { catalog } = await loadBuiltInChartOrThrow(chartVersion)
+  const { catalog } = await loadChartVersionOrThrow(chartVersion)
   const index = buildSearchIndex(catalog, await loadSettingLifetimes())
   const isPath = isPathQuery(query) || index.entriesByPath.has(query)
   const path = isPath ? parseValuesPath(query) : null

@@ -1,5 +1,6 @@
 import { defaultConfig } from '../core/index.ts'
 import { explainTopic } from './operations/explain.ts'
+import { chartsOption } from './options/common.ts'
 import { defineCommand } from './options/define-command.ts'
 import type { OptionTable } from './options/table.ts'
 
@@ -25,6 +26,7 @@ const options = {
     help: 'chart version of the settings',
     default: defaultChartMinor,
   },
+  charts: chartsOption,
 } as const satisfies OptionTable
 
 /** `vcluster-wizard explain`. */

@@ -2,6 +2,7 @@ import type { Json } from '../core/index.ts'
 import type * as Api from './api.d.ts'
 import type { WithStderrLines } from './operations/stderr-lines.ts'
 import { createTextInput } from './operations/text-input.ts'
+import { runWithCharts } from './options/charts-scope.ts'
 import { parseOptionsObject } from './options/parse.ts'
 import type { OptionTable } from './options/table.ts'
 import { toLogSafeText } from './safe-text.ts'
@@ -10,12 +11,12 @@ import { UsageError } from './usage-error.ts'
 import type { NamedText } from './command.ts'
 
 // The public functions of the npm package, which `api.d.ts` declares and documents. Each one does the work of
-// the command with the same name, and loads that code on first use. They have no file access, so their
-// arguments are passed on as files in memory.
+// the command with the same name, and loads that code on first use. They read no files but the packages
+// of `charts`, so their arguments are passed on as files in memory.
 
 /** The objects keep their secrets, as in the output of `helm template`. */
 export const render: typeof Api.render = (values, options) =>
-  runWithRedactedErrors(async (secrets) => {
+  runLibraryCall(options, async (secrets) => {
     const { renderObjects, renderOptionsWithExplainFlag } = await import('./operations/render.ts')
     // Rendering has no option for the team's file.
     const renderOptions = parseOptionsObject(renderOptionsWithExplainFlag, options ?? {})
@@ -24,7 +25,7 @@ export const render: typeof Api.render = (values, options) =>
   })
 
 export const lint: typeof Api.lint = (values, options) =>
-  runWithRedactedErrors(async (secrets) => {
+  runLibraryCall(options, async (secrets) => {
     const { listRedactedFindings, runLint } = await import('./operations/lint.ts')
     const { lintOptions } = await import('./lint/options.ts')
     const input = { ...toOptionsWithTeamFile(lintOptions, options), file: toValuesFiles(values) }
@@ -33,11 +34,11 @@ export const lint: typeof Api.lint = (values, options) =>
   })
 
 export const plan: typeof Api.plan = (from, to, options) =>
-  runWithRedactedErrors(async (secrets) => {
+  runLibraryCall(options, async (secrets) => {
     const { planChange } = await import('./operations/plan.ts')
     const { planOptions } = await import('./plan/options.ts')
     const { assertNotChartPath } = await import('./charts.ts')
-    // The command `plan` also takes the path of a chart, but the library can only use a built-in version.
+    // The command `plan` also takes the path of a chart, but the library takes only a version.
     assertNotChartPath(options?.chart)
     const valuesFiles = { from: [toMemoryFile('from', from)], to: [toMemoryFile('to', to)] }
     const input = { ...toOptionsWithTeamFile(planOptions, options), ...valuesFiles }
@@ -48,7 +49,7 @@ export const plan: typeof Api.plan = (from, to, options) =>
   })
 
 export const whatif: typeof Api.whatif = (values, options) =>
-  runWithRedactedErrors(async (secrets) => {
+  runLibraryCall(options, async (secrets) => {
     const { simulateFailure } = await import('./operations/whatif.ts')
     const { whatifOptions } = await import('./whatif/options.ts')
     const input = { ...toOptionsWithTeamFile(whatifOptions, options), file: toValuesFiles(values) }
@@ -59,7 +60,7 @@ export const whatif: typeof Api.whatif = (values, options) =>
   })
 
 export const diagnose: typeof Api.diagnose = (text, { values, ...options } = {}) =>
-  runWithRedactedErrors(async (secrets) => {
+  runLibraryCall(options, async (secrets) => {
     const { diagnoseOptions, runDiagnosis } = await import('./operations/diagnose.ts')
     const { toPublicDiagnosis } = await import('./diagnosis-report.ts')
     const valuesFiles = values === undefined ? undefined : toValuesFiles(values)
@@ -76,12 +77,15 @@ export const diagnose: typeof Api.diagnose = (text, { values, ...options } = {})
  * Runs an operation, which collects the secrets of its inputs in `secrets`. A `UsageError` is rethrown as an
  * `Error` of one line, without those secrets.
  */
-async function runWithRedactedErrors<Result>(
+async function runLibraryCall<Result>(
+  options: Api.WithCharts | undefined,
   operation: (secrets: KnownSecrets) => Promise<Result>,
 ): Promise<Result> {
   const secrets = new KnownSecrets()
   try {
-    return await operation(secrets)
+    const { chartsOption } = await import('./options/common.ts')
+    const { charts } = parseOptionsObject({ charts: chartsOption }, { charts: options?.charts })
+    return await runWithCharts(charts, () => operation(secrets))
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     const [firstLine] = toLogSafeText(secrets.redactText(error.message)).split('\n')

@@ -24,7 +24,7 @@ import { loadRelease } from './load-release.ts'
 import { defineConfigurationOptions, type ConfigurationOptionValues, batchOption } from './options/common.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
-import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
+import { describeUnknownChart, loadChartVersion } from './built-in-charts.ts'
 import { readLines } from './read-input.ts'
 import { printRemarksAndGetRelease } from './print-remarks.ts'
 import { buildConfigWithoutValues } from './lint/config-without-values.ts'
@@ -162,7 +162,7 @@ async function printBatchAnswers(io: Io): Promise<ExitCode> {
 }
 
 async function answerLinkRequest(request: LinkRequest): Promise<LinkAnswer> {
-  const chart = await loadBuiltInChart(request.chart)
+  const chart = await loadChartVersion(request.chart)
   if (!chart)
     return { error: { kind: 'schema', message: describeUnknownChart(request.chart), path: ['chart'] } }
   const parseResult = parseValuesInput(request.values)

@@ -23,7 +23,7 @@ import { importValues } from './import-values.ts'
 import { printRemarks } from './print-remarks.ts'
 import type { HelmSetOptionValues } from './set-values.ts'
 import { readPathOrText } from './read-input.ts'
-import { loadBuiltInChartOrThrow, warnIfVersionUnverified } from './built-in-charts.ts'
+import { loadChartVersionOrThrow, warnIfVersionUnverified } from './built-in-charts.ts'
 
 // Turns the files and options of a command into one release: its values, its chart, and its name and
 // namespace.
@@ -191,11 +191,11 @@ async function loadChartForFiles(
   files: readonly NamedText[],
   importResult: ImportResult,
 ): Promise<LoadedChart> {
-  if (!importResult.ok) return loadBuiltInChartOrThrow(defaultConfig.chart)
+  if (!importResult.ok) return loadChartVersionOrThrow(defaultConfig.chart)
   const { declaredChart, targetMinor } = importResult
   if (declaredChart) {
     const patchVersion = importResult.exactChartVersion?.match(patchVersionPattern)?.[0]
-    return loadBuiltInChartOrThrow(patchVersion ?? declaredChart.minor)
+    return loadChartVersionOrThrow(patchVersion ?? declaredChart.minor)
   }
   // The files name no chart, so the import has set `targetMinor` to the newest version that fits the values.
   // A scan of a folder prints no remark about that, because the remark would repeat for many files.
@@ -203,7 +203,7 @@ async function loadChartForFiles(
     const message = `Chart ${targetMinor} is used, the newest one with all of these settings.`
     printRemarks(io, files, [{ kind: 'note', message }])
   }
-  return loadBuiltInChartOrThrow(targetMinor)
+  return loadChartVersionOrThrow(targetMinor)
 }
 
 /** If only the header states the chart version, this prints a remark and returns that version. */

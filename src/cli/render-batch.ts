@@ -11,7 +11,7 @@ import {
 import type { Rendered } from './api.d.ts'
 import { nodeJsEncodings, helmTemplateDefaults } from './command.ts'
 import { answerJsonLines, type BatchLineError } from './batch-lines.ts'
-import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
+import { describeUnknownChart, loadChartVersion } from './built-in-charts.ts'
 
 // `render --batch`: each line of JSON has values and a chart version, and is answered with the objects that
 // Helm would create. `link --batch` uses the same request fields and errors.
@@ -70,7 +70,7 @@ export function renderLines(lines: readonly string[]): Promise<string> {
 }
 
 async function answerRenderRequest(request: RenderRequest): Promise<RenderAnswer> {
-  const chart = await loadBuiltInChart(request.chart)
+  const chart = await loadChartVersion(request.chart)
   if (!chart)
     return { error: { kind: 'schema', message: describeUnknownChart(request.chart), path: ['chart'] } }
   const { kubeVersion, release, chartVersion, values: valuesText } = request

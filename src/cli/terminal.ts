@@ -1,7 +1,9 @@
+import { on } from 'node:events'
 import { readFileSync, statSync } from 'node:fs'
 import { type MessagePort, isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
 import type { BatchJob, Io } from './command.ts'
 import { run } from './main.ts'
+import { getChartsFolder, runWithCharts } from './options/charts-scope.ts'
 import { standardStreams } from './system/standard-streams.ts'
 
 // The entry point of the command line: it connects the commands to Node's streams, files and threads.
@@ -12,6 +14,11 @@ const bytesPerMebibyte = 1024 ** 2
  * resort.
  */
 const maxFileBytes = 128 * bytesPerMebibyte
+
+interface WorkerTask {
+  readonly job: BatchJob
+  readonly chartsFolder: string | undefined
+}
 
 const nodeIo: Io = {
   ...standardStreams,
@@ -33,7 +40,9 @@ export const finished = start()
 /** This file runs both in the main thread and in the worker threads of `--batch`. */
 async function start(): Promise<void> {
   if (!isMainThread) {
-    if (parentPort) serveLines(parentPort, workerData as BatchJob)
+    const { job, chartsFolder } = workerData as WorkerTask
+    const port = parentPort
+    if (port) await runWithCharts(chartsFolder, () => serveLines(port, job))
     return
   }
   // Node cannot run TypeScript in a worker thread, so only the built program uses threads.
@@ -44,21 +53,18 @@ async function start(): Promise<void> {
 
 /** The thread runs this same file, because the built program has no separate entry point for workers. */
 function startWorker(job: BatchJob): Worker {
-  return new Worker(new URL(import.meta.url), { workerData: job })
+  const task: WorkerTask = { job, chartsFolder: getChartsFolder() }
+  return new Worker(new URL(import.meta.url), { workerData: task })
 }
 
 /** Runs in a worker thread: receives lists of batch lines, and sends back their answers as UTF-8. */
-function serveLines(port: MessagePort, job: BatchJob): void {
+async function serveLines(port: MessagePort, job: BatchJob): Promise<void> {
+  const { answerBatchLines } = await import('./batch.ts')
   const encoder = new TextEncoder()
-  // Each list waits for the one before it, so that the answers keep their order.
-  let queue = Promise.resolve()
-  port.on('message', (lines: readonly string[]) => {
-    queue = queue.then(async () => {
-      const { answerBatchLines } = await import('./batch.ts')
-      const answers = encoder.encode(await answerBatchLines(job, lines))
-      port.postMessage(answers, [answers.buffer])
-    })
-  })
+  for await (const [lines] of on(port, 'message')) {
+    const answers = encoder.encode(await answerBatchLines(job, lines as readonly string[]))
+    port.postMessage(answers, [answers.buffer])
+  }
 }
 
 /**

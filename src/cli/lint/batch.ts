@@ -30,7 +30,7 @@ import { checkValues } from './check-values.ts'
 import { toFindingsJson } from './findings-json.ts'
 import { toStoredPurpose } from './config-without-values.ts'
 import { allowedChoices } from '../options/common.ts'
-import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../built-in-charts.ts'
+import { describeUnknownChart, stripVersionPrefix, loadChartVersion } from '../built-in-charts.ts'
 
 // `lint --batch`: each line of JSON describes one configuration, and is answered with its findings.
 
@@ -104,10 +104,10 @@ async function answerLintRequest(request: Request): Promise<LintAnswer> {
   if (!parseResult.ok) return { error: parseResult.error }
   const { runningRelease } = parseResult
 
-  const requestedChart = await loadBuiltInChart(request.chart)
+  const requestedChart = await loadChartVersion(request.chart)
   if (!requestedChart) return { error: { kind: 'schema', message: describeUnknownChart(request.chart) } }
   const chart = runningRelease
-    ? { ...requestedChart, runningChart: await loadBuiltInChart(runningRelease.chart) }
+    ? { ...requestedChart, runningChart: await loadChartVersion(runningRelease.chart) }
     : requestedChart
   return { findings: await listRedactedFindings(request, chart, runningRelease) }
 }

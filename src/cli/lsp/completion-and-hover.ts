@@ -8,7 +8,7 @@ import {
 } from '../../core/checks/language/index.ts'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { findValuesBlock } from './values-block.ts'
-import { loadBuiltInChart } from '../built-in-charts.ts'
+import { loadChartVersion } from '../built-in-charts.ts'
 
 // Completion and hover for the language server. The core answers for a plain values file, so values inside a
 // HelmRelease or Application are cut out and unindented first, and the answer is shifted back.
@@ -80,7 +80,7 @@ async function loadValuesAtCursor(
  * exists.
  */
 async function loadEditorChartData(chartMinor: string): Promise<EditorChartData | null> {
-  const chart = await loadBuiltInChart(chartMinor)
+  const chart = await loadChartVersion(chartMinor)
   if (!chart) return null
   const [findLifetime, knownSettings] = await Promise.all([loadLifetimeLookup(), loadKnownSettingsTree()])
   return { catalog: chart.catalog, findLifetime, knownSettings, findHelpText }

@@ -30,6 +30,7 @@ export const diagnoseOptions = {
     ...valuesOptions.file,
     help: 'values file, HelmRelease, Application or other file that "convert" reads; several are merged like in Helm. It rules out causes, and shows the setting behind the error and the installer',
   },
+  charts: valuesOptions.charts,
   name: {
     type: 'string',
     argument: 'NAME',

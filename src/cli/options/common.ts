@@ -42,6 +42,13 @@ export const helmSetOptions = {
   setLiteral: { type: 'list', argument: 'KEY=VALUE', help: 'one string, exactly as it is written' },
 } as const satisfies OptionTable
 
+/** `defineCommand` makes the packages available to each command that has this option as `charts`. */
+export const chartsOption = {
+  type: 'string',
+  argument: 'FOLDER',
+  help: 'chart packages as "helm pull" saves them, for versions that are not built in',
+} as const satisfies OptionTable[string]
+
 /** The values, and the chart that they are for. */
 export const valuesOptions = {
   file: {
@@ -57,6 +64,7 @@ export const valuesOptions = {
     help: 'chart version, or your own chart as .tgz or directory',
     defaultDescription: 'from the file, else the newest with its settings',
   },
+  charts: chartsOption,
 } as const satisfies OptionTable
 
 /** The release and its values. */
@@ -162,7 +170,7 @@ export const describeUnknownFormat = (text: string): string => `unknown output f
 
 /**
  * `--batch`, which reads one request from each line of the input. Each request contains its own options, so
- * the command line must have no other option.
+ * the command line must have no other option, except `--charts`.
  */
 export const batchOption = {
   type: 'flag',

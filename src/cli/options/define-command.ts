@@ -1,4 +1,5 @@
 import type { CliCommand, ExitCode, Io } from '../command.ts'
+import { runWithCharts } from './charts-scope.ts'
 import { formatOptionsHelp } from './help.ts'
 import { parseOptions } from './parse.ts'
 import type { OptionTable, OptionValues } from './table.ts'
@@ -26,6 +27,7 @@ export const defineCommand = <Table extends OptionTable>(
   run: async (args, io) => {
     const { options: optionTable, allowPositionals = false } = definition
     const { options: optionValues, positionals } = parseOptions(optionTable, args, { allowPositionals })
-    return definition.run(optionValues, io, positionals)
+    const { charts } = optionValues as { readonly charts?: string }
+    return runWithCharts(charts, () => definition.run(optionValues, io, positionals))
   },
 })

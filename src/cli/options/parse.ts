@@ -39,7 +39,9 @@ export function parseOptions<Table extends OptionTable>(
   )
   const passedOptions = Object.fromEntries(passedEntries)
 
-  const hasSeveralArguments = passedEntries.length + positionals.length > 1
+  // `--charts` only says where packages are, so it goes with every other option.
+  const hasSeveralArguments =
+    passedEntries.filter(([key]) => key !== 'charts').length + positionals.length > 1
   if (hasSeveralArguments) assertOptionsCanBeCombined(table, Object.keys(passedOptions))
   return { options: parseOptionsObject(table, passedOptions), positionals }
 }
