@@ -12,6 +12,9 @@ inputs:
   chart:
     description: Chart version of values files, which do not name one
     default: ''
+  charts:
+    description: Folder with chart packages as "helm pull" saves them, for versions that are not built in
+    default: ''
   fail-on:
     description: 'Least severe finding that makes the check fail: error, warning, info or never (from vcluster-wizard.yaml, else error)'
     default: ''
@@ -28,6 +31,7 @@ runs:
         FILES: ${{ inputs.files }}
         OPTIONS: ${{ inputs.options }}
         CHART: ${{ inputs.chart }}
+        CHARTS: ${{ inputs.charts }}
         FAIL_ON: ${{ inputs.fail-on }}
       # The matcher turns the lines of lint into annotations.
       run: |
@@ -39,6 +43,7 @@ runs:
       env:
         FILES: ${{ inputs.files }}
         CHART: ${{ inputs.chart }}
+        CHARTS: ${{ inputs.charts }}
         PULL_REQUEST: ${{ github.event.number }}
         GH_REPO: ${{ github.repository }}
         SERVER_URL: ${{ github.server_url }}

@@ -4,10 +4,17 @@
 # Exits with 1 if a change is harmful or rejected, or if its effect is unknown.
 #
 #   describe-change.sh FILE or FOLDER ...    CHART: the chart version of values files, which do not name one
+#                                            CHARTS: a folder with chart packages
 set -euo pipefail
 
 program=$(cd "$(dirname "$0")/../release" && pwd)/vcluster-wizard.js
 chart=(${CHART:+--chart "$CHART"})
+# Some commands run in another folder.
+case ${CHARTS:-} in
+  '') ;;
+  /* | ?:*) chart+=(--charts "$CHARTS") ;;
+  *) chart+=(--charts "$PWD/$CHARTS") ;;
+esac
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 wizard() { node "$program" "$@" "${chart[@]}" 2>> "$scratch/errors"; }

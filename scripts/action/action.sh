@@ -16,7 +16,7 @@ lint() {
   local words options=() option
   words=$(xargs printf '%s\n' <<< "$OPTIONS")
   while IFS= read -r option; do [ -z "$option" ] || options+=("$option"); done <<< "$words"
-  node "$program" lint "${files[@]}" "${options[@]}" ${CHART:+--chart "$CHART"} ${FAIL_ON:+--fail-on "$FAIL_ON"} |
+  node "$program" lint "${files[@]}" "${options[@]}" ${CHART:+--chart "$CHART"} ${CHARTS:+--charts "$CHARTS"} ${FAIL_ON:+--fail-on "$FAIL_ON"} |
     node "$scripts/changed-first.mjs"
 }
 

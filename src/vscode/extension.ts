@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { ExtensionContext } from 'vscode'
+import { type ExtensionContext, workspace } from 'vscode'
 import { LanguageClient, TransportKind } from 'vscode-languageclient/node'
 
 let client: LanguageClient | undefined
@@ -10,10 +10,12 @@ let client: LanguageClient | undefined
  */
 export function activate({ extensionPath }: ExtensionContext): Promise<void> {
   const module = join(extensionPath, 'server', 'vcluster-wizard.js')
+  const chartsFolder = workspace.getConfiguration('vcluster-wizard').get<string>('charts')
+  const args = chartsFolder ? ['lsp', `--charts=${chartsFolder}`] : ['lsp']
   client = new LanguageClient(
     'vcluster-wizard',
     'vCluster Wizard',
-    { module, args: ['lsp'], transport: TransportKind.stdio },
+    { module, args, transport: TransportKind.stdio },
     { documentSelector: [{ scheme: 'file', language: 'yaml' }] },
   )
   return client.start()
