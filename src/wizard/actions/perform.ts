@@ -23,6 +23,7 @@ import {
 import { changeAnswer } from './change-answer.ts'
 import { updateSetUps } from './update-set-ups.ts'
 import { changeAnswerWithRebase, buildSettingQuestion } from './rebase.ts'
+import { omitRemovedSettings } from '../../core/chart/releases/removed-settings.ts'
 
 // The entry point of the wizard's logic: `performAction` takes a config and a user action, and returns the
 // new config.
@@ -46,7 +47,15 @@ export { readSelectedAndOwnValuesAnswers } from '../steps/start/preset-guarantee
 export function performAction(config: Config, action: Action, environment: ActionEnvironment): Config {
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
   const newConfig = runActionHandler(config, action, patch, environment)
-  return settlePurpose(config, newConfig, action, patch)
+  return settlePurpose(config, fitToChart(config, newConfig, action, patch), action, patch)
+}
+
+/** Drops what the wizard wrote although the chart lacks it. Values from the user or the team stay. */
+function fitToChart(oldConfig: Config, newConfig: Config, action: Action, patch: ConfigPatch): Config {
+  const bringsOwnValues = action.type === 'team' || patch.text !== undefined || patch.overrides !== undefined
+  if (bringsOwnValues) return newConfig
+  const overrides = omitRemovedSettings(newConfig.overrides, newConfig.chart, oldConfig.overrides)
+  return overrides === newConfig.overrides ? newConfig : applyPatch(newConfig, { overrides })
 }
 
 /**

@@ -1,9 +1,4 @@
-import {
-  formatChartVersion,
-  resolveDeploymentMode,
-  isMinorAtLeast,
-  chartMinorsNewestFirst,
-} from '../../core/index.ts'
+import { formatChartVersion, resolveDeploymentMode, isMinorAtLeast } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { podComponentPaths, getReplicasPath } from '../form/pod-components.ts'
 import { readDistroId, distros, platforms } from '../form/conditions.ts'
@@ -47,6 +42,7 @@ import {
   defineQuestion,
   type CompleteQuestion,
 } from './question.ts'
+import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
 
 // Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
 // has its own React component, unlike the questions that are entries of a step's form.
@@ -112,9 +108,9 @@ function listStartingPointAnswers(state: ConfigWithView): readonly AnswerOption[
 /** Lists the chart versions that support the current starting point. */
 function listChartVersionAnswers({ config }: ConfigWithView): readonly AnswerOption[] {
   const minChartMinor = allPresets.find(({ id }) => id === config.start.presetId)?.minChartMinor
-  return chartMinorsNewestFirst
+  return listOfferedChartIds()
     .filter((minor) => !minChartMinor || isMinorAtLeast(minor, minChartMinor))
-    .map((minor) => ({ value: minor, title: minor }))
+    .map((minor) => ({ value: minor, title: formatChartVersion(minor) }))
 }
 
 /** How each on/off option of a starting point is shown, by option ID. */

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { settingsAddedInPatches } from '../facts/patch-settings.ts'
-import { compareMinors, isChartPackageId, getNextMinor } from '../../text/formats/minor.ts'
+import { compareMinors, isChartPackageId, getNextMinor, toMinor } from '../../text/formats/minor.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
@@ -33,11 +33,11 @@ type LifetimeNode = PathTreeNode<Lifetime>
 let cachedTree: LifetimeNode | undefined
 
 /**
- * Returns the minor version of a built-in chart, or undefined for a chart that the user has uploaded. An
- * uploaded chart has an ID in place of its minor version, and can have any settings.
+ * Returns the minor version of a built-in or listed release, or undefined for a chart that the user has
+ * uploaded, which can have any settings.
  */
-export function getBuiltInChartMinor({ minor: minorOrPackageId }: Catalog): string | undefined {
-  return isChartPackageId(minorOrPackageId) ? undefined : minorOrPackageId
+export function getBuiltInChartMinor({ minor, userChart }: Catalog): string | undefined {
+  return userChart ? undefined : toMinor(minor)
 }
 
 /**

@@ -1,4 +1,4 @@
-import { isLaterPatchOfSameMinor } from '../../text/formats/minor.ts'
+import { isLaterPatchOfSameMinor, isChartPackageId } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import { getAtPath, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
@@ -42,8 +42,8 @@ const schemaKeywordsByWildcard: Readonly<Record<string, string>> = {
  * object as `catalog.schema`.
  */
 export const getSchemaOfExactVersion = /* @__PURE__ */ memoizePerObject((catalog: Catalog): JsonObject => {
-  // A chart that the user supplied brings its own schema.
-  if (catalog.userChart) return catalog.schema
+  // A package brings its own schema.
+  if (isChartPackageId(catalog.minor)) return catalog.schema
   const schema = omitSettingsAddedLater(catalog)
   return restoreSettingRemovedLater(schema, catalog)
 })

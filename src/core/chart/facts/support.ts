@@ -1,5 +1,6 @@
-import { compareMinors } from '../../text/formats/minor.ts'
+import { compareMinors, toMinor } from '../../text/formats/minor.ts'
 import facts from './support.json'
+import { findListedChart, getListedCharts } from '../releases/chart-source.ts'
 
 // Tells how long each minor version of vCluster is supported, and which version to recommend.
 
@@ -24,7 +25,24 @@ export interface ChartMinorFacts {
   readonly kubernetes?: readonly string[]
 }
 
-const builtInFactsByMinor: Readonly<Record<string, ChartMinorFacts>> = facts.releases
+export const builtInFactsByMinor: Readonly<Record<string, ChartMinorFacts>> = facts.releases
+
+/** Adds the dates of the offered releases, which are more recent than the built-in ones. */
+function collectFactsByMinor(): Readonly<Record<string, ChartMinorFacts>> {
+  const factsByMinor = { ...builtInFactsByMinor }
+  for (const { version, support, verified } of getListedCharts().toReversed()) {
+    const minor = toMinor(version)
+    if (support && verified && !version.includes('-'))
+      factsByMinor[minor] = { ...builtInFactsByMinor[minor], ...support }
+  }
+  return factsByMinor
+}
+
+function findFacts(chartId: string, factsByMinor = collectFactsByMinor()): ChartMinorFacts | undefined {
+  const entry = findListedChart(chartId)
+  const minor = entry ? toMinor(chartId) : chartId
+  return Object.hasOwn(factsByMinor, minor) ? factsByMinor[minor] : entry?.support
+}
 
 /** The date on which the facts were collected. Support dates after it may still change. */
 export const supportFactsDate = facts.checked
@@ -62,15 +80,15 @@ const millisecondsPerDay = 24 * 60 * 60 * 1000
 const endingNoticeDays = 60
 
 /**
- * Returns the support status of a minor version (`0.36`), or null if its dates are unknown, as for a chart
- * that the user supplied.
+ * Returns the support status of a minor version (`0.36`) or a listed package, or null if its dates are
+ * unknown, as for a chart that the user supplied.
  */
 export function getSupportStatus(
   minor: string,
   { today, hasPlatform = false }: SupportContext,
-  factsByMinor = builtInFactsByMinor,
+  factsByMinor = collectFactsByMinor(),
 ): SupportStatus | null {
-  const minorFacts = Object.hasOwn(factsByMinor, minor) ? factsByMinor[minor] : undefined
+  const minorFacts = findFacts(minor, factsByMinor)
   if (!minorFacts) return null
   const longTermDates = hasPlatform ? minorFacts.longTerm : undefined
   const { endOfSupport, endOfLife } = longTermDates ?? minorFacts
@@ -80,28 +98,30 @@ export function getSupportStatus(
   return { state: daysLeft > endingNoticeDays ? 'supported' : 'ending', until: endOfSupport }
 }
 
-/** A recommended minor version. */
+/** The best minor version that we know. */
 export interface VersionAdvice {
   readonly minor: string
   readonly support: SupportStatus
+  /** False if even this version has lost its support. */
+  readonly isRecommended: boolean
   /** Limits the advice: `new` to new virtual clusters, `platform` to users of vCluster Platform. */
   readonly limitedTo: 'new' | 'platform' | null
 }
 
 /**
  * Recommends the newest supported minor version, preferring those that are not limited to new virtual
- * clusters. If none is supported, it recommends the one that gets fixes for the longest time.
+ * clusters. If none is supported, it returns the one that gets fixes for the longest time.
  */
 export function adviseVersion(
   context: SupportContext,
-  { isNewCluster = true, factsByMinor = builtInFactsByMinor }: AdviceOptions = {},
+  { isNewCluster = true, factsByMinor = collectFactsByMinor() }: AdviceOptions = {},
 ): VersionAdvice {
   const possibleAdvice: VersionAdvice[] = []
   for (const [minor, minorFacts] of Object.entries(factsByMinor)) {
     const limitedTo = findAdviceLimit(minorFacts, context)
     if (limitedTo === 'new' && !isNewCluster) continue
     const support = getSupportStatus(minor, context, factsByMinor)
-    if (support) possibleAdvice.push({ minor, support, limitedTo })
+    if (support) possibleAdvice.push({ minor, support, limitedTo, isRecommended: isInSupport(support) })
   }
   const [bestAdvice] = possibleAdvice.toSorted(compareBestFirst)
   if (!bestAdvice) throw new Error('no releases')
@@ -133,15 +153,14 @@ function rankAdvice(advice: VersionAdvice): number {
 }
 
 /** Checks whether a minor version is recommended for new virtual clusters only. */
-export const isOnlyForNewClusters = (minor: string): boolean =>
-  Object.hasOwn(builtInFactsByMinor, minor) && builtInFactsByMinor[minor]?.isLimited === true
+export const isOnlyForNewClusters = (minor: string): boolean => findFacts(minor)?.isLimited === true
 
 /**
  * Returns the oldest and the newest Kubernetes version with which a chart was tested, or null if that is
  * unknown.
  */
 export function getTestedKubernetesRange(minor: string): readonly [oldest: string, newest: string] | null {
-  const minorFacts = Object.hasOwn(builtInFactsByMinor, minor) ? builtInFactsByMinor[minor] : undefined
+  const minorFacts = findFacts(minor)
   const [oldest, newest] = minorFacts?.kubernetes ?? []
   return oldest !== undefined && newest !== undefined ? [oldest, newest] : null
 }

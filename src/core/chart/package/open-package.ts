@@ -136,7 +136,7 @@ async function loadKubernetesVersionSupport(chartMinor: string) {
 const digestLength = 16
 
 /** Identifies the contents, packed or not, by the start of a SHA-256 over names and files. */
-function hashFiles(files: readonly ChartPackageFile[]): string {
+export function hashFiles(files: readonly ChartPackageFile[]): string {
   const hash = sha256.create()
   for (const { name, data } of files.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
     hash.update(encodeUtf8(`${name}\n${data.length}\n`)).update(data)

@@ -23,3 +23,7 @@ export function provideChartSource(getSource: typeof getChartSource): void {
 }
 
 export const getListedCharts = (): readonly ListedChart[] => getChartSource()?.listed ?? noCharts
+
+/** Compares the version first, because a source may have to read a package to tell its ID. */
+export const findListedChart = (chartId: string, listed = getListedCharts()): ListedChart | undefined =>
+  listed.find((entry) => chartId.startsWith(`${entry.version}@`) && entry.id === chartId)

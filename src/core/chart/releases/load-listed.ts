@@ -1,19 +1,28 @@
+import type { Catalog } from '../catalog/catalog.ts'
 import type { LoadedChart } from '../render-config.ts'
-import { getChartSource } from './chart-source.ts'
+import { getChartSource, findListedChart } from './chart-source.ts'
 import type { ListedChart } from './listed-chart.ts'
 
 const chartsByEntry = new WeakMap<ListedChart, Promise<LoadedChart | null>>()
+const loadedCatalogsByEntry = new WeakMap<ListedChart, Catalog>()
+
+export function getLoadedListedCatalog(chartId: string): Catalog | undefined {
+  const entry = findListedChart(chartId)
+  return entry && loadedCatalogsByEntry.get(entry)
+}
 
 /** Returns null if no package with this ID is listed, or if it is not available now. */
 export async function loadListedChart(packageId: string): Promise<LoadedChart | null> {
   const source = getChartSource()
-  const entry = source?.listed.find(({ id }) => id === packageId)
+  const entry = findListedChart(packageId)
   if (!source || !entry) return null
   const loading =
     chartsByEntry.get(entry) ?? source.openPackage(entry).then((opened) => applyEntry(opened, entry))
   chartsByEntry.set(entry, loading)
+  const loadedChart = await loading.catch(() => null)
+  if (loadedChart) loadedCatalogsByEntry.set(entry, loadedChart.catalog)
   // A failed download may succeed later.
-  if (!(await loading.catch(() => null))) chartsByEntry.delete(entry)
+  else chartsByEntry.delete(entry)
   return loading
 }
 

@@ -1,6 +1,6 @@
 import { compareMinors, isChartPackageId, parsePatchNumber, toMinor } from '../../text/formats/minor.ts'
 import { chartMinorsNewestFirst } from '../catalog/catalog.ts'
-import { getListedCharts } from './chart-source.ts'
+import { getListedCharts, findListedChart } from './chart-source.ts'
 import type { ListedChart } from './listed-chart.ts'
 
 /** `id` is what `Config.chart` stores, and `minor` is always a plain minor version. */
@@ -17,7 +17,7 @@ export type ResolvedVersion =
 export function resolveVersion(version: string, listed = getListedCharts()): ResolvedVersion {
   const minor = toMinor(version)
   const isId = isChartPackageId(version)
-  const entry = isId ? listed.find(({ id }) => id === version) : findVerifiedRelease(version, listed)
+  const entry = isId ? findListedChart(version, listed) : findVerifiedRelease(version, listed)
   if (!isId && chartMinorsNewestFirst.includes(minor) && !entry?.replacesBuiltIn)
     return { kind: 'built-in', id: minor, minor }
   return entry ? { kind: 'listed', id: entry.id, minor, entry } : { kind: 'unknown', id: null, minor }

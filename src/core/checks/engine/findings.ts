@@ -2,7 +2,7 @@ import { validateValues } from '../../chart/catalog/validate.ts'
 import { compareSeverity } from '../../cluster/topology/severity.ts'
 import { deriveTopology } from '../../cluster/topology/topology.ts'
 import { valuesImpliedByDeploymentMode } from '../../cluster/topology/without-host.ts'
-import { parseMinorNumber } from '../../text/formats/minor.ts'
+import { parseMinorNumber, isChartPackageId } from '../../text/formats/minor.ts'
 import type { Path } from '../../text/json.ts'
 import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { PathSet } from '../../text/values/path-set.ts'
@@ -16,6 +16,7 @@ import { adaptFixesToRunningCluster } from './fixes-for-running-cluster.ts'
 import { findDisabledMoveTarget } from './switched-sections.ts'
 import { legacyValuesFormatRule } from '../rules/values/legacy-format.ts'
 import { requireConfirmationIfUnsafe } from './fix-safety.ts'
+import { supportsSetting } from '../../chart/catalog/fields.ts'
 
 // The rule engine. It runs the rules on a configuration, drops the findings that are redundant or uncertain,
 // and verifies the fixes of the remaining findings. A "placeholder" is a value that another tool fills in
@@ -195,6 +196,11 @@ function canApplyFix({ patch }: Fix, context: RuleContext, placeholderPaths: Pat
   const { edits = [] } = patch
   const overwritesPlaceholder = edits.some(({ path }) => placeholderPaths.hasPathAncestorOrDescendant(path))
   if (overwritesPlaceholder) return false
+  const needsRemovedSetting =
+    patch.chart === undefined &&
+    isChartPackageId(context.catalog.minor) &&
+    edits.some(({ op, path }) => op === 'set' && !supportsSetting(context.catalog, path))
+  if (needsRemovedSetting) return false
   const movesIntoDisabledSection = Boolean(findDisabledMoveTarget(context, edits))
   return !movesIntoDisabledSection
 }

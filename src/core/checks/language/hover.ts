@@ -15,6 +15,7 @@ import {
   listKubernetesEnumValues,
   type TypedSetting,
 } from './typed-setting.ts'
+import { formatChartVersion } from '../../text/formats/minor.ts'
 
 // Builds the text that an editor shows when the pointer rests on a setting in a values file.
 
@@ -113,7 +114,9 @@ function describeAvailability(chartData: EditorChartData, setting: TypedSetting)
   if (setting.chartSchemaNode.needsLicence) lines.push(t`Needs a licence (Pro).`)
   if (setting.chartSchemaNode.isDeprecated) lines.push(t`Deprecated.`)
   if (isSettingRejectedByChart(chartData, setting)) {
-    lines.push(t`The schema still contains it, but chart ${chartData.catalog.minor} rejects it.`)
+    lines.push(
+      t`The schema still contains it, but chart ${formatChartVersion(chartData.catalog.minor)} rejects it.`,
+    )
   }
   return lines
 }
@@ -130,5 +133,8 @@ function isFieldDefinedByKubernetes({ kubernetesType, typeTreeNode }: TypedSetti
 function describeUnknownSetting(chartData: EditorChartData, path: Path): readonly string[] {
   const lifetime = chartData.findLifetime(path)
   if (!lifetime) return []
-  return [t`Chart ${chartData.catalog.minor} does not have this setting.`, formatSettingLifetime(lifetime)]
+  return [
+    t`Chart ${formatChartVersion(chartData.catalog.minor)} does not have this setting.`,
+    formatSettingLifetime(lifetime),
+  ]
 }

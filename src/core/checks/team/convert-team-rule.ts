@@ -10,6 +10,7 @@ import { parseValuesPath } from '../../text/values/parse-path.ts'
 import { formatPath, getAtPath, isPathPrefix, read } from '../../text/values/tree.ts'
 import type { TeamRule } from './team.ts'
 import { explainSchemaErrors } from '../../chart/catalog/explain-schema-errors.ts'
+import { formatChartVersion } from '../../text/formats/minor.ts'
 
 // Converts the rules of a team to the same form as the built-in rules. A team's rule contains a JSON Schema
 // under one of two keys:
@@ -97,7 +98,7 @@ function createValuesCheck(teamRule: TeamRule, budget: TeamRuleBudget): RuleChec
       return [
         {
           paths: [],
-          message: t`${reason} Chart ${catalog.minor} has no setting ${formatPath(settingPath)}.`,
+          message: t`${reason} Chart ${formatChartVersion(catalog.minor)} has no setting ${formatPath(settingPath)}.`,
         },
       ]
     }

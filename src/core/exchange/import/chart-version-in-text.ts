@@ -8,6 +8,12 @@ import { parseChartMinor } from './minors.ts'
 import { isVclusterChart } from './vcluster-chart-name.ts'
 import { type ImportNote, createCautionNote } from './result.ts'
 import type { SubchartValues } from './subchart-values.ts'
+import {
+  isNewerThanRules,
+  listOfferedChartIds,
+  resolveVersion,
+} from '../../chart/releases/resolve-version.ts'
+import { toMinor } from '../../text/formats/minor.ts'
 
 // Works out which version of the vCluster chart an imported text names, and tells the user if we do not
 // support that version or do not know it yet.
@@ -18,7 +24,7 @@ export interface ChartVersionInText {
    * names none.
    */
   readonly versionText: string | null
-  /** Its minor version, if we support that. */
+  /** The ID of its built-in chart or listed package, if there is one. */
   readonly supportedMinor: string | null
   /**
    * The minor version of a range that we do not support: `0.19` for `0.19.x`. Null for an exact version,
@@ -38,8 +44,10 @@ export function findChartVersionInText(
 ): ChartVersionInText {
   const versionText = getVclusterVersionText(release, subchart)
   const minor = versionText === null ? null : parseChartMinor(versionText)
-  const isSupported = minor !== null && chartMinorsNewestFirst.includes(minor)
-  if (isSupported) return { versionText, supportedMinor: minor, unsupportedRangeMinor: null }
+  const { id } = resolveVersion(
+    parseExactChartVersion(versionText?.replace(/^=|\+.*/g, '') ?? null) ?? minor ?? '',
+  )
+  if (id !== null) return { versionText, supportedMinor: id, unsupportedRangeMinor: null }
   const isExactVersion = parseExactChartVersion(versionText) !== null
   return { versionText, supportedMinor: null, unsupportedRangeMinor: isExactVersion ? null : minor }
 }
@@ -77,14 +85,25 @@ export function listUnsupportedVersionNotes(
   return [createCautionNote(explainUnsupportedVersion(versionText, conversionMinor))]
 }
 
+/** Returns the version, or a range such as `0.59.x`, if it is newer than our charts and has no package. */
+export function findMissingChartVersion({ versionText, supportedMinor }: ChartVersionInText): string | null {
+  const minor = parseChartMinor(versionText ?? '')
+  if (supportedMinor !== null || minor === null || !isNewerThanRules(minor)) return null
+  return parseExactChartVersion(versionText) ?? `${minor}.x`
+}
+
+export const describeMissingChart = (version: string): string =>
+  t`Chart ${version.slice(0, maxShownVersionLength)} is newer than the built-in ones. Without its package, its changes are not checked.`
+
 function explainUnsupportedVersion(versionText: string, conversionMinor: string | null): string {
   if (hasExternalPlaceholder(versionText))
     return t`Another tool fills in the chart version ${versionText}, so these values may be for another one than assumed here.`
   const quotedVersion = JSON.stringify(versionText.slice(0, maxShownVersionLength))
   if (conversionMinor !== null)
     return t`Chart version ${quotedVersion} is not supported, so its values were converted for chart ${conversionMinor}.`
+  if (isNewerThanRules(parseChartMinor(versionText) ?? '')) return describeMissingChart(versionText)
   const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
-  const newestMinor = chartMinorsNewestFirst[0] ?? ''
+  const newestMinor = toMinor(listOfferedChartIds()[0] ?? '')
   return t`Chart version ${quotedVersion} is not supported: use ${oldestMinor} to ${newestMinor}.`
 }
 

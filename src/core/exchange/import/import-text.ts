@@ -1,4 +1,3 @@
-import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { type KnownSettingsTree, loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { limitMessages, inputLimits } from '../../text/values/limits.ts'
 import { type CleanedPaste, cleanPaste } from '../../text/paste/clean-paste.ts'
@@ -22,6 +21,7 @@ import { createImportFailure, type ImportFailure, type ImportOptions, type Impor
 import { explainUnrecognisedText } from './unrecognised.ts'
 import { detectValuesFormat } from './values-format.ts'
 import { type SubchartValues, findVclusterSubchartValues } from './subchart-values.ts'
+import { isNewerThanRules, resolveVersion } from '../../chart/releases/resolve-version.ts'
 
 // The main function of the import. It works in three steps:
 // 1. Repair the pasted text, and find a release in it.
@@ -205,7 +205,7 @@ async function convertToOverrides(
 ): Promise<ImportedOverrides | ImportFailure> {
   const { innerRelease } = vcluster
   const chartHints: ImportChartHints = {
-    requestedMinor: chartMinorsNewestFirst.find((minor) => minor === options.chart) ?? null,
+    requestedMinor: resolveVersion(options.chart ?? '').id,
     minorInText: vcluster.chartVersion.supportedMinor,
     requestedLegacyDistro: options.distro,
     knownSettings,
@@ -216,7 +216,9 @@ async function convertToOverrides(
   if (shouldSkipFormatDetection) return reduceReleaseToOverrides(innerRelease, chartHints)
 
   const format = detectValuesFormat(innerRelease.values, knownSettings)
-  const hasNoVclusterSetting = format === 'unrelated'
+  // A newer chart may have sections that no built-in one has.
+  const hasNoVclusterSetting =
+    format === 'unrelated' && !isNewerThanRules(chartHints.requestedMinor ?? chartHints.minorInText ?? '')
   if (hasNoVclusterSetting && !options.isKnownToBeVcluster)
     return explainUnrecognisedText([innerRelease.document], [innerRelease.values])
 

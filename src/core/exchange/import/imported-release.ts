@@ -10,6 +10,7 @@ import {
   listNewerPatchNotes,
   listUnsupportedVersionNotes,
   parseExactChartVersion,
+  findMissingChartVersion,
 } from './chart-version-in-text.ts'
 import type { ImportedOverrides } from './reduce-to-overrides.ts'
 import type { FoundRelease } from './found-release.ts'
@@ -66,12 +67,14 @@ interface ImportContext {
 }
 
 export async function buildImportedRelease(context: ImportContext): Promise<ImportedRelease> {
+  const missingChartVersion = findMissingChartVersion(context.vcluster.chartVersion)
   return {
     ok: true,
     ...buildKindAndTitle(context),
     values: context.overrides.values,
     valuesFileText: buildValuesFileText(context),
     ...buildChartAndNameFields(context),
+    ...(missingChartVersion !== null && { missingChartVersion }),
     ...buildInstallerFields(context),
     ...buildPositionFields(context),
     convertedFromDistro: context.overrides.convertedFromDistro,
@@ -221,7 +224,9 @@ async function collectNotes(context: ImportContext): Promise<readonly ImportNote
     ...listUncertainStoreNotes([...outerRelease.notes, ...templateNotes], values),
     ...(await listNewerPatchNotes(chartVersion)),
     ...overrides.notes,
-    ...listUnknownKeyNotes(values, knownSettings, targetMinor),
+    ...(findMissingChartVersion(chartVersion)
+      ? []
+      : await listUnknownKeyNotes(values, knownSettings, targetMinor)),
   ]
 }
 

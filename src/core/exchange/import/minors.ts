@@ -1,4 +1,4 @@
-import { chartMinorsNewestStableFirst } from '../../chart/catalog/catalog.ts'
+import { chartMinorsNewestStableFirst, loadCatalog } from '../../chart/catalog/catalog.ts'
 import { type KnownSettingsTree, loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import { findChildForSegment } from '../../text/values/pattern-tree.ts'
@@ -7,6 +7,9 @@ import { isMinorAtLeast } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import type { ImportedRelease } from './result.ts'
+import { getListedCharts } from '../../chart/releases/chart-source.ts'
+import { isNewerThanRules } from '../../chart/releases/resolve-version.ts'
+import { findChartSetting } from '../../chart/catalog/fields.ts'
 
 // Works out which minor versions of the chart (such as 0.36) accept a set of values. It uses the tree of
 // known settings, in which each node has the first and the last minor version with that setting.
@@ -64,6 +67,20 @@ export function findBestMatchingMinor(values: JsonObject, knownSettings: KnownSe
   return bestMinor
 }
 
+/** Like `findBestMatchingMinor`, but takes the newest listed release if only it has one of the keys. */
+export async function findBestMatchingChart(
+  values: JsonObject,
+  knownSettings: KnownSettingsTree,
+): Promise<string> {
+  const newest = getListedCharts().find(({ verified, version }) => verified && !version.includes('-'))
+  if (newest && isNewerThanRules(newest.version)) {
+    const newKeys = [...walkSettingKeys(values, knownSettings)].filter((key) => !key.settingInAnyMinor)
+    const catalog = newKeys.length > 0 ? await loadCatalog(newest.id) : null
+    if (catalog && newKeys.some(({ path }) => findChartSetting(catalog, path))) return newest.id
+  }
+  return findBestMatchingMinor(values, knownSettings)
+}
+
 /** The map has an entry for each minor version, newest first and release candidates last. */
 function countUnacceptedKeysByMinor(
   values: JsonObject,
@@ -91,7 +108,7 @@ export async function findTargetAndCompatibleMinors(
 ): Promise<Pick<ImportedRelease, 'targetMinor' | 'compatibleMinors'>> {
   const knownSettings = await loadKnownSettingsTree()
   return {
-    targetMinor: findBestMatchingMinor(values, knownSettings),
+    targetMinor: await findBestMatchingChart(values, knownSettings),
     compatibleMinors: listCompatibleMinors(values, knownSettings),
   }
 }

@@ -21,6 +21,8 @@ import { isLegacySettingPath } from './legacy/legacy-format.ts'
 import { listCompatibleMinors, existsInMinor } from './minors.ts'
 import { listUnknownKeyNotes } from './unknown-key-notes.ts'
 import type { ImportedRelease, ImportNote } from './result.ts'
+import { formatChartVersion, isChartPackageId } from '../../text/formats/minor.ts'
+import { findChartSetting } from '../../chart/catalog/fields.ts'
 
 // Moves the settings of an imported release to the paths that its target chart version uses, and explains
 // each change in a note.
@@ -41,7 +43,8 @@ interface TargetChart {
 export async function migrateSettingsToTargetMinor(release: ImportedRelease): Promise<ImportedRelease> {
   const { targetMinor } = release
   const [catalog, knownSettings] = await Promise.all([loadCatalog(targetMinor), loadKnownSettingsTree()])
-  if (!catalog) return release
+  // A key that looks misplaced may be a new setting of a chart that we lack.
+  if (!catalog || release.missingChartVersion) return release
 
   // First apply the known changes between chart versions. Keys that are still unknown after that may be
   // misplaced, or from before 0.20.
@@ -61,7 +64,11 @@ export async function migrateSettingsToTargetMinor(release: ImportedRelease): Pr
     values,
     valuesFileText: updateValuesFileText(release.valuesFileText, values),
     compatibleMinors: listCompatibleMinors(values, knownSettings),
-    notes: [...stillValidNotes, ...changeNotes, ...listUnknownKeyNotes(values, knownSettings, targetMinor)],
+    notes: [
+      ...stillValidNotes,
+      ...changeNotes,
+      ...(await listUnknownKeyNotes(values, knownSettings, targetMinor)),
+    ],
   }
 }
 
@@ -79,8 +86,10 @@ function moveUnknownKeys(originalValues: JsonObject, chart: TargetChart): Values
 
 /** Lists the paths that the chart does not have. Paths below them are not listed. */
 function findUnknownPaths(values: JsonObject, { catalog, knownSettings }: TargetChart): readonly Path[] {
-  const isKnown = ({ settingInAnyMinor }: SettingKey): boolean =>
-    existsInMinor(settingInAnyMinor, catalog.minor)
+  const isKnown = ({ settingInAnyMinor, path }: SettingKey): boolean =>
+    isChartPackageId(catalog.minor)
+      ? findChartSetting(catalog, path) !== null
+      : existsInMinor(settingInAnyMinor, catalog.minor)
   const shouldDescend = isKnown
   const visitedKeys = [...walkSettingKeys(values, knownSettings, shouldDescend)]
   return visitedKeys.filter((key) => !isKnown(key)).map(({ path }) => path)
@@ -137,6 +146,6 @@ function describeMove({ oldPath, newPaths }: SettingMove): string {
 }
 
 function createDropNote(path: Path, minor: string): ImportNote {
-  const message = t`Chart ${minor} no longer has this setting, so it was removed.`
+  const message = t`Chart ${formatChartVersion(minor)} no longer has this setting, so it was removed.`
   return { kind: 'not-converted', path, message }
 }

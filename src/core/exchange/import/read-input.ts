@@ -1,5 +1,4 @@
 import { t } from '../../../i18n/index.ts'
-import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
 import { readFileHeader } from '../../text/values/file-header.ts'
@@ -12,7 +11,13 @@ import {
   type ImportFailure,
   type ImportOptions,
   type ImportResult,
+  createCautionNote,
 } from './result.ts'
+import { isNewerThanRules, resolveVersion } from '../../chart/releases/resolve-version.ts'
+import { isChartPackageId } from '../../text/formats/minor.ts'
+import { describeMissingChart } from './chart-version-in-text.ts'
+import { listUnknownKeyNotes } from './unknown-key-notes.ts'
+import { loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 
 // Imports the text of a file. It adds the rules for files to `importText`: their encoding, empty files, and
 // the header comment that the wizard writes.
@@ -28,12 +33,18 @@ export async function importFileText(
   { encoding = 'utf-8', ...options }: FileImportOptions = {},
 ): Promise<ImportResult> {
   if (encoding === null) return createImportFailure('unreadable', t`this is not a text file.`)
-  const result = await importText(text, { ...options, acceptsEmpty: true })
+  // The file of a newer chart may have only sections that no built-in one has.
+  const isOfNewerChart = isNewerThanRules(readFileHeader(text)?.version ?? '')
+  const result = await importText(text, {
+    ...options,
+    acceptsEmpty: true,
+    ...(isOfNewerChart && { isKnownToBeVcluster: true }),
+  })
   if (!result.ok) return clarifyFailureForList(result, text)
   if (!result.isValuesFile) return result
   const requestedMinor = options.chart
   return {
-    ...applyFileHeader(result, text, requestedMinor),
+    ...(await applyFileHeader(result, text, requestedMinor)),
     syntaxDefects: [...listEncodingDefects(encoding), ...result.syntaxDefects],
   }
 }
@@ -42,26 +53,40 @@ export async function importFileText(
  * Takes the name, namespace and chart version from the header comment of a values file that was downloaded
  * from the wizard. A minor that the caller requests wins over the version in the header.
  */
-function applyFileHeader(
+async function applyFileHeader(
   importedRelease: ImportedRelease,
   text: string,
   requestedMinor: string | undefined,
-): ImportedRelease {
+): Promise<ImportedRelease> {
   const header = readFileHeader(text)
   if (!header) return importedRelease
   const { version, name, namespace } = header
-  const headerMinor = chartMinorsNewestFirst.find((minor) => version.startsWith(`${minor}.`))
+  const headerMinor = resolveVersion(version).id
+  const isTooOld = headerMinor === null && !isNewerThanRules(version)
   const hasOtherVersionSource = importedRelease.declaredChart !== null
   const isFromLegacyFormat = importedRelease.convertedFromDistro !== null
-  // The header is ignored as a whole, including its names, if it names no supported chart, or if the text has
+  // The header is ignored as a whole, including its names, if it names too old a chart, or if the text has
   // a better source for its version.
-  if (!headerMinor || hasOtherVersionSource || isFromLegacyFormat) return importedRelease
+  if (isTooOld || hasOtherVersionSource || isFromLegacyFormat) return importedRelease
 
   const releaseWithHeaderNames = { ...importedRelease, release: { name, namespace } }
   if (requestedMinor !== undefined) return releaseWithHeaderNames
+  // The keys were judged without the header, so by another chart.
+  const otherNotes = importedRelease.notes.filter(({ kind }) => kind !== 'unknown')
+  if (headerMinor === null) {
+    const notes = [...otherNotes, createCautionNote(describeMissingChart(version))]
+    return { ...releaseWithHeaderNames, missingChartVersion: version, notes }
+  }
+  const notes = [headerMinor, importedRelease.targetMinor].some(isChartPackageId)
+    ? [
+        ...otherNotes,
+        ...(await listUnknownKeyNotes(importedRelease.values, await loadKnownSettingsTree(), headerMinor)),
+      ]
+    : importedRelease.notes
   // The version from the header is outdated if the values need a later chart.
   return keepHeaderVersionUnlessOutdated({
     ...releaseWithHeaderNames,
+    notes,
     exactChartVersion: version,
     declaredChart: { minor: headerMinor, versionSource: '' }, // The called function fills in the source.
     targetMinor: headerMinor,

@@ -5,7 +5,7 @@ import { setOwnProperty, isObject, type Json, type JsonObject } from '../../text
 import { minimiseOverrides } from '../../text/values/coalesce.ts'
 import { diffValues, getAtPath } from '../../text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
-import { listCompatibleMinors, findBestMatchingMinor } from './minors.ts'
+import { listCompatibleMinors, findBestMatchingChart } from './minors.ts'
 import {
   type ImportedRelease,
   type ImportNote,
@@ -13,6 +13,7 @@ import {
   createCautionNote,
   createMissingValuesNote,
 } from './result.ts'
+import { formatChartVersion } from '../../text/formats/minor.ts'
 
 // Reduces imported values to overrides (the values that differ from the chart defaults) and picks the chart
 // version for them. It handles the values format since chart 0.20; the folder `legacy` converts the earlier
@@ -59,7 +60,7 @@ export async function reduceReleaseToOverrides(
 ): Promise<ImportedOverrides> {
   if (!includesChartDefaults) {
     const targetMinor =
-      hints.requestedMinor ?? hints.minorInText ?? findBestMatchingMinor(values, hints.knownSettings)
+      hints.requestedMinor ?? hints.minorInText ?? (await findBestMatchingChart(values, hints.knownSettings))
     return { ok: true, values, targetMinor, convertedFromDistro: null, notes: [] }
   }
   const isCutOff = requiredSectionPaths.some((path) => getAtPath(values, path) === undefined)
@@ -73,10 +74,10 @@ export async function reduceReleaseToOverrides(
  * Removes the defaults from values that were not copied completely. The missing settings keep their defaults.
  */
 async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): Promise<Reduction> {
-  const minor = hints.minorInText ?? findBestMatchingMinor(values, hints.knownSettings)
+  const minor = hints.minorInText ?? (await findBestMatchingChart(values, hints.knownSettings))
   const catalog = await loadCatalog(minor)
   const overrides = minimiseOverrides(catalog?.defaults ?? {}, values)
-  const message = t`These values are incomplete: a part was cut off. The defaults of chart ${minor} are used for it.`
+  const message = t`These values are incomplete: a part was cut off. The defaults of chart ${formatChartVersion(minor)} are used for it.`
   return { overrides, minor, notes: [createMissingValuesNote(message)] }
 }
 
@@ -85,23 +86,26 @@ async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): 
  * similar defaults is assumed.
  */
 async function reduceCompleteValues(allValues: JsonObject, hints: ImportChartHints): Promise<Reduction> {
-  const catalog = await findClosestCatalog(allValues, listPossibleMinors(allValues, hints))
+  const catalog = await findClosestCatalog(allValues, await listPossibleMinors(allValues, hints))
   const minor = catalog?.minor ?? chartMinorsNewestStableFirst[0] ?? ''
   const overrides = catalog
     ? minimiseOverrides(catalog.defaults, addNullsForMissingDefaults(catalog.defaults, allValues))
     : allValues
   const message =
     hints.minorInText === null
-      ? t`These values include the defaults. They are closest to the defaults of chart ${minor}, so only the differences from them are kept.`
-      : t`These values include the defaults. Only the differences from the defaults of chart ${minor} are kept.`
+      ? t`These values include the defaults. They are closest to the defaults of chart ${formatChartVersion(minor)}, so only the differences from them are kept.`
+      : t`These values include the defaults. Only the differences from the defaults of chart ${formatChartVersion(minor)} are kept.`
   return { overrides, minor, notes: [createCautionNote(message)] }
 }
 
 /** Lists the minor versions that the values may come from, newest first and release candidates last. */
-function listPossibleMinors(values: JsonObject, hints: ImportChartHints): readonly string[] {
+async function listPossibleMinors(values: JsonObject, hints: ImportChartHints): Promise<readonly string[]> {
   if (hints.minorInText !== null) return [hints.minorInText]
   const compatibleMinors = listCompatibleMinors(values, hints.knownSettings)
-  return compatibleMinors.length > 0 ? compatibleMinors : chartMinorsNewestStableFirst
+  if (compatibleMinors.length > 0) return compatibleMinors
+  return [
+    ...new Set([...chartMinorsNewestStableFirst, await findBestMatchingChart(values, hints.knownSettings)]),
+  ]
 }
 
 /** Finds the chart whose defaults differ least from the values. In a tie, the first of `minors` wins. */

@@ -186,6 +186,8 @@ export interface ImportedRelease {
   readonly exactChartVersion: string | null
   /** The minor version of a range that is not supported: `0.19` for `0.19.*`. */
   readonly unsupportedMinor?: string
+  /** The version in the text or its header, if it is newer than the built-in charts and has no package. */
+  readonly missingChartVersion?: string
   /** Null if the text names no chart version, or one that is not supported. */
   readonly declaredChart: ChartVersionInText | null
   /**

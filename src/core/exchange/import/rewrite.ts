@@ -5,6 +5,7 @@ import { importText } from './import-text.ts'
 import type { ImportedRelease } from './result.ts'
 import { writeChartVersion } from './write-chart-version.ts'
 import { addsExpandableSyntax, replaceWholeValuesText, patchChangedValues } from './write-values-back.ts'
+import { toMinor } from '../../text/formats/minor.ts'
 
 // Updates the values and the chart version in an installer's file: a Flux HelmRelease, an Argo CD Application
 // or Terraform. Each edit is verified by importing the edited text again.
@@ -143,6 +144,5 @@ async function writeValues(
 /** If the file has a range instead of an exact version, only the minor must match. */
 function hasChartVersion({ exactChartVersion, declaredChart }: ImportedRelease, version: string): boolean {
   if (exactChartVersion !== null) return exactChartVersion === version
-  const minor = version.split('.', 2).join('.')
-  return declaredChart?.minor === minor
+  return declaredChart !== null && toMinor(declaredChart.minor) === toMinor(version)
 }

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { findSimilarName } from '../../chart/catalog/fields.ts'
+import { findSimilarName, findChartSetting } from '../../chart/catalog/fields.ts'
 import type { KnownSettingsTree, Lifetime } from '../../chart/catalog/lifetimes.ts'
-import { compareMinors } from '../../text/formats/minor.ts'
+import { compareMinors, formatChartVersion } from '../../text/formats/minor.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { formatPath, getAtPath } from '../../text/values/tree.ts'
 import { type SettingKey, walkSettingKeys } from '../../text/values/walk-setting-keys.ts'
@@ -9,6 +9,7 @@ import { isLegacySettingPath } from './legacy/legacy-format.ts'
 import { existsInMinor, findKnownSettingNode } from './minors.ts'
 import type { ImportNote } from './result.ts'
 import { findCurrentPathForLegacyKey, detectValuesFormat } from './values-format.ts'
+import { loadListedChart } from '../../chart/releases/load-listed.ts'
 
 // Explains the "unknown" keys of imported values, which are the keys that the target chart does not have.
 // Such a key belongs to another chart version, comes from the legacy format before 0.20, or is a typo.
@@ -27,14 +28,18 @@ const maxNotes = 100
  * Returns a note for each key that a minor version lacks, with a suggestion or the version that added or
  * removed it. The keys stay in the values.
  */
-export function listUnknownKeyNotes(
+export async function listUnknownKeyNotes(
   values: JsonObject,
   knownSettings: KnownSettingsTree,
   minor: string,
-): readonly ImportNote[] {
+): Promise<readonly ImportNote[]> {
+  const packageCatalog = (await loadListedChart(minor))?.catalog
   const chart: TargetChart = { minor, knownSettings }
   const isCurrentFormat = detectValuesFormat(values, knownSettings) === 'current'
-  const isInTargetChart = (key: SettingKey): boolean => existsInMinor(key.settingInAnyMinor, minor)
+  const isInTargetChart = (key: SettingKey): boolean =>
+    packageCatalog
+      ? findChartSetting(packageCatalog, key.path) !== null
+      : existsInMinor(key.settingInAnyMinor, minor)
   // The walk only descends into keys of the target chart, so an unknown section gets a single note.
   const visitedKeys = walkSettingKeys(values, knownSettings, isInTargetChart)
   const notes: ImportNote[] = []
@@ -82,13 +87,18 @@ function explainUnknownKey(key: SettingKey, value: Json, chart: TargetChart): st
   const setting = key.settingInAnyMinor
   const lifetime = findLifetime(key)
   if (!setting || !lifetime) return explainTypoOrLegacyKey(key, chart)
+  // A package can lack a setting that our table expects in its version.
+  if (existsInMinor(setting, minor)) return t`Chart ${formatChartVersion(minor)} does not have this setting.`
   const firstMinor = lifetime.first
   const lastMinor = lifetime.last ?? ''
   // The chart lacks the setting. So if the chart is not too old for the setting, it is too new.
   const wasRemoved = compareMinors(minor, firstMinor) >= 0
-  if (wasRemoved) return t`Chart ${minor} no longer has this setting; ${lastMinor} is the last with it.`
+  if (wasRemoved)
+    return t`Chart ${formatChartVersion(minor)} no longer has this setting; ${lastMinor} is the last with it.`
 
-  const sentences = [t`Chart ${minor} does not have this setting yet; ${firstMinor} is the first with it.`]
+  const sentences = [
+    t`Chart ${formatChartVersion(minor)} does not have this setting yet; ${firstMinor} is the first with it.`,
+  ]
   const newerChild = findNewestChildSetting(value, setting, firstMinor)
   if (newerChild) {
     const childPath = formatPath([...key.path, ...newerChild.relativePath])

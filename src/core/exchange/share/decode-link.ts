@@ -12,6 +12,7 @@ import { listIncompleteUrlWarnings, normalizeOmittedContent, type OmittedContent
 import { isWithinLinkSizeLimits, linkContentSchema } from './config-schema.ts'
 import { createNotSecretMark } from '../../cluster/secrets/marks.ts'
 import { completeNotSecretMarks } from '../../cluster/secrets/stored-marks.ts'
+import { isNewerThanRules, resolveVersion } from '../../chart/releases/resolve-version.ts'
 
 // Restores a config from the URL fragment of a shared link. A link stores only what differs from a base
 // config, under one-letter keys. It may come from a stranger, so all of it is validated.
@@ -100,7 +101,9 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     n: { note = '', file: valuesFileText = '' } = {},
     x: rawOmittedContent,
   } = result.data
-  const chart = findNearestMinor(linkChart, offeredMinors)
+  // A later wizard may have built in a minor version that is a package here.
+  const packageId = isNewerThanRules(linkChart) ? resolveVersion(linkChart).id : null
+  const chart = packageId ?? findNearestMinor(linkChart, offeredMinors)
   if (chart === null) return createFailure('invalid', t`No available chart version can open this link.`)
   // A link has either the values, or a whole values file with its comments.
   const hasValuesFile = valuesFileText !== ''
@@ -131,7 +134,7 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
   const omittedContent = rawOmittedContent && normalizeOmittedContent(rawOmittedContent)
   const warnings = [
     ...(omittedContent ? listIncompleteUrlWarnings(omittedContent, config) : []),
-    ...explainChartChange(linkChart, chart),
+    ...explainChartChange(packageId ?? linkChart, chart),
     ...explainOmittedSecrets(config),
   ]
   const senderNote = note.trim()

@@ -4,7 +4,6 @@ import {
   defaultConfig,
   type FileHeader,
   isStartingPointHeading,
-  chartMinorsNewestFirst,
   inferReleaseNameFromSelectors,
   emptyStartingPoint,
   buildTypedTextPatch,
@@ -17,6 +16,7 @@ import {
 import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { withDetectedPreset } from './detect-preset.ts'
 import { platformHeadingSuffixes } from './write.ts'
+import { resolveVersion } from '../../../core/chart/releases/resolve-version.ts'
 
 // Builds the config patches for opening another values file, and for typing or pasting in the editor. A
 // "download" is a values file that the wizard wrote. Its comments tell us the chart version, the platform,
@@ -147,9 +147,7 @@ function buildVersionAndNamePatch(text: string): ConfigPatch {
   const facts = parseDownloadComments(text)
   if (!facts) return {}
   const { version, name, namespace } = facts
-  const chartMinor = chartMinorsNewestFirst.find(
-    (minor) => version === minor || version.startsWith(`${minor}.`),
-  )
+  const chartMinor = resolveVersion(version).id
   const versionPatch = chartMinor ? { chart: chartMinor } : {}
   if (namespace !== '') return { ...versionPatch, release: { name, namespace } }
   if (name === '') return versionPatch

@@ -18,6 +18,7 @@ import {
   type AppliedStartingPoint,
   type Config,
   type Platform,
+  toMinor,
 } from '../../../core/index.ts'
 import { readDistroId } from '../../form/conditions.ts'
 import { withDnsDisruptionBudget } from '../high-availability/budgets.ts'
@@ -26,6 +27,7 @@ import { type PresetValuesLayer, embeddedEtcdComments, type PresetInput } from '
 import { allPresets, hostlessPresets, type PresetId, allPresetOptions } from './presets.ts'
 import { presetLayers } from './preset-layers.ts'
 import { withBackingStore } from '../backing-store/with-store.ts'
+import { omitRemovedSettings } from '../../../core/chart/releases/removed-settings.ts'
 
 // Generates the values and the commented values file of a starting point, which is a ready-made configuration
 // such as "Highly available". The values are merged from layers: the preset (the base values of the starting
@@ -153,7 +155,7 @@ function mergeLayers(
     comments.push(...layer.comments, ...platformComments)
     pathsToFillIn.push(...(layer.pathsToFillIn ?? []))
   }
-  return { values, comments, pathsToFillIn }
+  return { values: omitRemovedSettings(values, presetInput.chartMinor), comments, pathsToFillIn }
 }
 
 function listLayers(
@@ -218,7 +220,7 @@ function formatHeading(selection: StartingPointSelection, { chartMinor, platform
     const titleSuffix = preset.deploymentMode
       ? deploymentModeHeadingSuffixes[preset.deploymentMode]
       : platformHeadingSuffixes[platform ?? 'other']
-    heading += formatComment(`${preset.title}${titleSuffix}, vCluster ${chartMinor}`)
+    heading += formatComment(`${preset.title}${titleSuffix}, vCluster ${toMinor(chartMinor)}`)
   }
   const optionTitles = listSelectedOptions(selection).map(({ title }) => title)
   if (optionTitles.length > 0) heading += formatComment(optionTitles.join('. '))

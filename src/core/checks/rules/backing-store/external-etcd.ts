@@ -14,6 +14,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import type { Edit } from '../../../config.ts'
+import { buildUseChartFix } from '../distro/use-chart-fix.ts'
 
 // These rules check the endpoint and the certificates of an external etcd, which the user runs and the chart
 // does not deploy.
@@ -302,12 +303,7 @@ function checkExternalEtcdOnOldChart(context: RuleContext): readonly RawFinding[
   // Without the current date, the advice is for the day on which the support dates were collected.
   const today = context.today ?? supportFactsDate
   const advisedVersion = adviseVersion({ today }).minor
-  const switchChartFix: Fix = {
-    kind: 'confirm',
-    title: t`Use vCluster ${advisedVersion}`,
-    patch: { chart: advisedVersion },
-  }
-  return [{ ...finding, alternatives: [switchChartFix] }]
+  return [{ ...finding, alternatives: [buildUseChartFix(advisedVersion)] }]
 }
 
 function externalEtcdExample(

@@ -13,7 +13,7 @@ import {
   supportFactsDate,
   getTestedKubernetesRange,
 } from '../../../chart/facts/support.ts'
-import { parseMinorNumber } from '../../../text/formats/minor.ts'
+import { parseMinorNumber, formatChartVersion } from '../../../text/formats/minor.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import { kubernetesComponents } from './flags/extra-args.ts'
 import {
@@ -27,6 +27,7 @@ import {
 import type { Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { appendFixedInVersions } from '../../engine/wording.ts'
+import { buildUseChartFix } from './use-chart-fix.ts'
 
 // These rules check that the Kubernetes version of the virtual cluster (the "tenant") works with the vCluster
 // release and with the Kubernetes version of the host cluster. `tenantMinor`, `hostMinor` and `kubeMinor` are
@@ -280,7 +281,7 @@ function checkVersionHasImage(context: RuleContext): readonly RawFinding[] {
   const [newestImage] = images
   const oldestVersion = images.at(-1)?.kubeVersion ?? ''
   const newestVersion = newestImage?.kubeVersion ?? ''
-  const message = t`vCluster ${catalog.minor} supports Kubernetes ${oldestVersion} to ${newestVersion}, not 1.${tenantMinor}.`
+  const message = t`vCluster ${formatChartVersion(catalog.minor)} supports Kubernetes ${oldestVersion} to ${newestVersion}, not 1.${tenantMinor}.`
   if (!newestImage) return [{ paths: [path], message }]
   return [{ paths: [path], message, fix: buildUseVersionFix(context, newestImage.tag) }]
 }
@@ -300,7 +301,7 @@ function isTested({ catalog }: RuleContext, kubeMinor: number): boolean {
 
 function describeUntestedVersion({ catalog }: RuleContext, kubeMinor: number): string {
   const [oldest = '', newest = ''] = getTestedKubernetesRange(catalog.minor) ?? []
-  return t`vCluster ${catalog.minor} is tested with Kubernetes ${oldest} to ${newest}, not with 1.${kubeMinor}.`
+  return t`vCluster ${formatChartVersion(catalog.minor)} is tested with Kubernetes ${oldest} to ${newest}, not with 1.${kubeMinor}.`
 }
 
 /** Builds a fix that sets another Kubernetes version, and removes all settings that would override it. */
@@ -316,7 +317,7 @@ function buildUseVersionFix(context: RuleContext, tag: string): Fix {
 /** If the caller gives no date, the advice is for the day on which the support dates were collected. */
 function buildUseAdvisedChartFix({ today }: RuleContext): Fix {
   const advisedChartMinor = adviseVersion({ today: today ?? supportFactsDate }).minor
-  return { kind: 'confirm', title: t`Use vCluster ${advisedChartMinor}`, patch: { chart: advisedChartMinor } }
+  return buildUseChartFix(advisedChartMinor)
 }
 
 /** Describes the running release of an example. For the version `0.36.0`, its `chart` is `0.36`. */

@@ -1,4 +1,3 @@
-import { t } from '../../../../i18n/index.ts'
 import {
   explainSettingOfOtherVersions,
   type SettingOfOtherVersions,
@@ -11,6 +10,7 @@ import { isMinorAtLeast } from '../../../text/formats/minor.ts'
 import type { Json, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, setAtPath } from '../../../text/values/tree.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import { buildUseChartFix } from './use-chart-fix.ts'
 
 // These rules report settings that the chosen chart version rejects because they were only added in a later
 // one.
@@ -102,10 +102,7 @@ export function buildLaterSettingFinding(
   const isInstalled = context.runningCluster !== null || context.release.isUpgrade
   if (isInstalled) return finding
   const version = chooseVersionWithSetting(context, versionRange)
-  return {
-    ...finding,
-    fix: { kind: 'confirm', title: t`Use vCluster ${version}`, patch: { chart: version } },
-  }
+  return { ...finding, fix: buildUseChartFix(version) }
 }
 
 /**

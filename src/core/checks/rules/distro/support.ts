@@ -7,11 +7,18 @@ import {
   getSupportStatus,
 } from '../../../chart/facts/support.ts'
 import { settingsAddedInPatches } from '../../../chart/facts/patch-settings.ts'
-import { isMinorAtLeast, parseMinorNumber, parsePatchNumber } from '../../../text/formats/minor.ts'
+import {
+  isMinorAtLeast,
+  parseMinorNumber,
+  parsePatchNumber,
+  formatChartVersion,
+  isChartPackageId,
+} from '../../../text/formats/minor.ts'
 import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { editValue } from '../../engine/fixes.ts'
 import { isConnectedToVclusterPlatform } from '../values/licence.ts'
 import type { RawFinding, RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
+import { buildUseChartFix } from './use-chart-fix.ts'
 
 // These rules check whether the chosen vCluster version still gets fixes, and whether its patch release has
 // all settings in use.
@@ -34,10 +41,13 @@ const isNewCluster = ({ runningCluster, release }: RuleContext): boolean =>
   runningCluster === null && !release.isUpgrade
 
 /**
- * Returns the minor version to use instead, or null if the chart is already the best choice.
+ * Returns the minor version to use instead, or null if we know no better one that still gets fixes.
  */
 function findRecommendedMinor(context: RuleContext): string | null {
-  const { minor } = adviseVersion(buildSupportQuery(context), { isNewCluster: isNewCluster(context) })
+  const { minor, support } = adviseVersion(buildSupportQuery(context), {
+    isNewCluster: isNewCluster(context),
+  })
+  if (support.state === 'ended') return null
   return isMinorAtLeast(context.catalog.minor, minor) ? null : minor
 }
 
@@ -59,13 +69,12 @@ function buildVersionFix(context: RuleContext, recommendedMinor: string | null):
     .map((distro) => splitDottedPath(`controlPlane.distro.${distro}`))
     .filter((path) => getAtPath(context.overrides, [...path, 'enabled']) === true)
     .map((path) => editValue.unset(path))
-  if (edits.length === 0) {
-    return { kind: 'confirm', title: t`Use vCluster ${recommendedMinor}`, patch: { chart: recommendedMinor } }
-  }
+  const chartFix = buildUseChartFix(recommendedMinor)
+  if (edits.length === 0) return chartFix
   return {
     kind: 'confirm',
     title: t`Use k8s on vCluster ${recommendedMinor}`,
-    patch: { chart: recommendedMinor, edits },
+    patch: { ...chartFix.patch, edits },
   }
 }
 
@@ -80,7 +89,8 @@ function buildSupportFinding(context: RuleContext, supportStatus: SupportStatus)
   return versionFix ? { ...finding, fix: versionFix } : finding
 }
 
-export function describeVersionSupport(minor: string, { state, until }: SupportStatus): string {
+export function describeVersionSupport(chartId: string, { state, until }: SupportStatus): string {
+  const minor = formatChartVersion(chartId)
   if (state === 'ended') return t`vCluster ${minor} has had no fixes since ${until}.`
   return state === 'security'
     ? t`vCluster ${minor} gets only critical security fixes, until ${until}.`
@@ -172,6 +182,8 @@ function checkSettingsExistInPatch({
   overrides,
   overridesAsWritten,
 }: RuleContext): readonly RawFinding[] {
+  // The schema of a package is exact.
+  if (isChartPackageId(catalog.minor)) return []
   const chartPatch = parsePatchNumber(catalog.chartVersion) ?? 0
   const findings: RawFinding[] = []
   for (const { path: dottedPath, since: firstVersion } of settingsAddedInPatches) {

@@ -3,7 +3,7 @@ import { getLatestPatchVersion } from '../../../chart/catalog/later-patches.ts'
 import { imagePaths, defaultRegistrySettingPath } from '../../../cluster/topology/images.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
-import { parseMinorNumber } from '../../../text/formats/minor.ts'
+import { parseMinorNumber, toMinor } from '../../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -309,7 +309,7 @@ function reportLeadingV(tag: string, catalog: RuleContext['catalog']): RawFindin
 
 /** Checks whether a version such as `0.24.2` is a known release of the chart's minor version, here `0.24`. */
 function isPublishedPatchOfChart(version: string, catalog: RuleContext['catalog']): boolean {
-  const minorPrefix = `${catalog.minor}.`
+  const minorPrefix = `${toMinor(catalog.minor)}.`
   if (!version.startsWith(minorPrefix)) return false
   const patchNumber = Number(version.slice(minorPrefix.length))
   const latestPatchNumber = Number(getLatestPatchVersion(catalog).slice(minorPrefix.length))

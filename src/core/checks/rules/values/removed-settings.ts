@@ -5,6 +5,7 @@ import { findSettingMove } from '../../../chart/catalog/moves.ts'
 import { formatPath, getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import type { Rule, RawFinding, RuleContext, Fix } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { formatChartVersion } from '../../../text/formats/minor.ts'
 
 // Newer charts remove or move some settings. This rule reports those that the running virtual cluster uses,
 // and that would make its upgrade fail.
@@ -81,7 +82,7 @@ function checkRemovedSettings(context: RuleContext): readonly RawFinding[] {
     .filter((setting) => !containsRemovedSetting(setting))
     .map(({ dottedPath, removedInMinor }) => ({
       paths: [splitDottedPath(dottedPath)],
-      message: t`${dottedPath} was removed in 0.${removedInMinor}, so chart ${context.catalog.minor} rejects it.`,
+      message: t`${dottedPath} was removed in 0.${removedInMinor}, so chart ${formatChartVersion(context.catalog.minor)} rejects it.`,
       fix: buildMoveOrRemoveFix(context, dottedPath),
     }))
 }

@@ -13,6 +13,7 @@ import type { InstallerSupport } from '../tool.ts'
 import { vclusterCliOperations } from './operate.ts'
 import { buildDownloadValues, ensureNonEmptyValues } from '../shared/download-values.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'
+import { toMinor } from '../../../text/formats/minor.ts'
 
 // Describes the vCluster CLI as an installer: its commands for one virtual cluster, and for a fleet of
 // several.
@@ -104,7 +105,7 @@ export const vclusterCliInstaller: InstallerSupport = {
       files: isResetToDefaults ? [scriptFile, resetValuesFile] : [scriptFile, ...valuesFiles],
       notes: [
         ...listInstallWarnings(input),
-        formatVersionNote(catalog.minor),
+        formatVersionNote(toMinor(catalog.minor)),
         t`The CLI adds its own values, such as a NodePort Service on a local cluster. If it is logged in to a platform, it adds the virtual cluster there (prevent this with --add=false).`,
       ],
     }

@@ -1,0 +1,13 @@
+import { releaseCandidateMinors } from '../catalog/catalog.ts'
+import { adviseVersion, builtInFactsByMinor } from '../facts/support.ts'
+import { listOfferedChartIds, resolveVersion } from './resolve-version.ts'
+
+/**
+ * Returns the ID of the chart for a new configuration: the built-in default while it has support, because our
+ * rules cover it, and after that the newest verified release.
+ */
+export function chooseStartingChart(today: string): string {
+  const { minor, isRecommended } = adviseVersion({ today }, { factsByMinor: builtInFactsByMinor })
+  if (isRecommended) return resolveVersion(minor).id ?? minor
+  return listOfferedChartIds().find((id) => !releaseCandidateMinors.includes(id)) ?? minor
+}
