@@ -2,6 +2,7 @@ import { rules } from '../core/derive.ts'
 import { chartMinorsNewestFirst, type Rule } from '../core/index.ts'
 import { getRepeatedKeyRuleFields, getUnreadableRuleFields } from '../core/checks/text-findings.ts'
 import { fileRuleIds, unusedCommentRuleId, getUnusedCommentRuleTexts } from '../core/checks/team/index.ts'
+import { getNewerChartRuleFields, getUncheckedKeyRuleFields } from '../core/checks/newer-chart.ts'
 
 // The documentation of all rules that `lint` can report: the rules of the core, and a few that only the
 // command line has.
@@ -36,6 +37,8 @@ export const fileRules = {
     title: 'Part of the repository is not checked',
     why: 'It cannot be read or evaluated, and can hide or change a virtual cluster. What is installed may differ from what was checked.',
   },
+  newerChart: { ...fileRuleDefaults, id: fileRuleIds.chartNewerThanRules, ...getNewerChartRuleFields() },
+  uncheckedKey: { ...fileRuleDefaults, id: fileRuleIds.valueNotChecked, ...getUncheckedKeyRuleFields() },
   sharedNamespace: {
     ...fileRuleDefaults,
     docs: ['loft-sh/vcluster cmd/vcluster/cmd/start.go@v0.36.1'],

@@ -28,6 +28,7 @@ import type { TeamPolicy } from './checks/team/team-policy.ts'
 import type { InstallContributions } from './cluster/needs/prerequisites.ts'
 import { isSameJson } from './text/values/tree.ts'
 import { dumpValuesYaml } from './text/values/write-yaml.ts'
+import { listNewerChartFindings, tolerateUnknownKeys } from './checks/newer-chart.ts'
 
 export { buildExampleConfig } from './checks/engine/example-config.ts'
 export { rules } from './checks/rules/index.ts'
@@ -64,7 +65,9 @@ export function derive(
   { team, setUps, rulesToRun = rules, ...environment }: DeriveOptions = {},
 ): DerivedView {
   // 1. Merge the values and render the chart. Faster Base64 and SHA-256 are used if the runtime has them.
-  const renderedConfig = renderConfig(config, loadedChart, environment.fastEncodings)
+  const { missingChartVersion } = environment
+  const chart = missingChartVersion ? tolerateUnknownKeys(loadedChart) : loadedChart
+  const renderedConfig = renderConfig(config, chart, environment.fastEncodings)
   const { catalog, minimalOverrides, effectiveValues } = renderedConfig
   const manifests = getManifests(renderedConfig)
 
@@ -74,10 +77,13 @@ export function derive(
 
   // 3. Run the rules. A team's policy then sets aside the findings that were accepted.
   const environmentWithFile = { ...environment, valuesFileText: environment.valuesFileText ?? valuesYaml }
-  const ruleInput = buildRuleInput(config, loadedChart, environmentWithFile, renderedConfig)
+  const ruleInput = buildRuleInput(config, chart, environmentWithFile, renderedConfig)
   const allRules = team ? [...rulesToRun, ...team.rules] : rulesToRun
   const ruleFindings = flagFindingsAboutValuesToFill(runRules(ruleInput, allRules), valuesToFill)
-  const allFindings = addTextFindings(ruleFindings, checkEditorText(config, valuesYaml, environment))
+  const allFindings = [
+    ...addTextFindings(ruleFindings, checkEditorText(config, valuesYaml, environment)),
+    ...listNewerChartFindings(loadedChart, effectiveValues, missingChartVersion),
+  ]
   const teamVerdict = team?.applyToFindings(allFindings, valuesYaml, environment.today ?? '')
   const acceptedFindings = teamVerdict?.accepted ?? []
   const unacceptedFindings = teamVerdict?.findings ?? allFindings

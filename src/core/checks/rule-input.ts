@@ -38,6 +38,8 @@ export interface RuleEnvironment extends Pick<RuleInput, 'unreadablePaths' | 'fi
   readonly valuesFileText?: string | null
   /** Finds values that Kubernetes rejects. In the web page, they are always looked for. */
   readonly findKubernetesRejections?: KubernetesTypeProblemFinder
+  /** The version that the values are for, if its package is missing and an older chart stands in. */
+  readonly missingChartVersion?: string | undefined
   /** Whether vCluster Platform runs the virtual cluster. */
   readonly hasVclusterPlatform?: boolean
   /**

@@ -7,10 +7,13 @@ import {
   findUnmetKubeVersionForClass,
   chooseStartingPointStorageClass,
   type Platform,
+  toMinor,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { rankHostStorageClasses } from './host-classes.ts'
 import type { SuggestionProvider, Suggestion } from './step.ts'
+import { getTestedKubernetesRange } from '../../core/chart/facts/support.ts'
+import { isNewerThanRules, listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
 
 // The values that form fields suggest for image tags, image repositories and storage classes, each with a
 // short note.
@@ -41,9 +44,22 @@ export function createKubernetesTagSuggester(...components: readonly string[]): 
     const tagsByComponent = components.map((component) => listChartImageTags(catalog, component))
     const tags = tagsByComponent.find((componentTags) => componentTags.length > 0) ?? []
     return tags
-      .filter(({ kubeMinor }) => isTestedKubernetesVersion(catalog.minor, kubeMinor))
+      .filter(({ kubeMinor }) => isOfferedKubernetesVersion(catalog.minor, kubeMinor))
       .map(({ tag, kubeMinor }) => ({ value: tag, note: t`Kubernetes ${kubeMinor}.` }))
   }
+}
+
+/** A newer chart whose tested versions are unknown will not have gone back to older ones. */
+function isOfferedKubernetesVersion(chartId: string, kubeMinor: string): boolean {
+  const minor = toMinor(chartId)
+  if (!isNewerThanRules(minor) || getTestedKubernetesRange(minor))
+    return isTestedKubernetesVersion(minor, kubeMinor)
+  const [oldest = kubeMinor] =
+    listOfferedChartIds()
+      .filter((id) => isMinorAtLeast(minor, id))
+      .map(getTestedKubernetesRange)
+      .find(Boolean) ?? []
+  return isMinorAtLeast(kubeMinor, oldest)
 }
 
 /** Suggests the etcd tags that the chart lists, each with its Kubernetes versions. */

@@ -1,7 +1,9 @@
-/** The IDs of the rules that are about the text of a file or about several files, and not about values. */
+/** The IDs of the rules that are about a file's text, several files, or the limits of the check. */
 export const fileRuleIds = {
   valuesUnreadable: 'values-unreadable',
   valueKeyTwice: 'value-key-twice',
   fileNotChecked: 'file-not-checked',
   namespaceOccupied: 'namespace-occupied',
+  chartNewerThanRules: 'chart-newer-than-rules',
+  valueNotChecked: 'value-not-checked',
 } as const
