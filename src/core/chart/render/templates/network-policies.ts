@@ -1,5 +1,6 @@
 import type { LabelSelector } from 'kubernetes-types/meta/v1'
 import type {
+  NetworkPolicyPeer,
   NetworkPolicyPort,
   NetworkPolicy,
   NetworkPolicySpec,
@@ -119,7 +120,7 @@ function buildControlPlanePolicy(context: TemplateContext): KubernetesObject {
   return buildPolicy(context, 'vc-cp', {
     podSelector: controlPlane.podSelector,
     egress: [
-      { to: [policyPeers.hostDns] },
+      { to: [buildHostDnsPeer(context)] },
       { ports: [...policyPorts.hostApi] },
       { to: [controlPlane] },
       { to: [workloads] },
@@ -148,7 +149,7 @@ function buildCoreDnsPolicy(context: TemplateContext): KubernetesObject {
       matchLabels: { 'k8s-app': 'vcluster-kube-dns', ...workloads.podSelector.matchLabels },
     },
     egress: [
-      { to: [policyPeers.hostDns] },
+      { to: [buildHostDnsPeer(context)] },
       { ports: [...policyPorts.api], to: [policyPeers.controlPlane(context)] },
     ],
     ingress: [{ ports: [...policyPorts.dns], from: [workloads] }],
@@ -164,10 +165,17 @@ function buildSnapshotPolicy(context: TemplateContext): KubernetesObject {
     podSelector: policyPeers.snapshots.podSelector,
     egress: [
       { to: [policyPeers.controlPlane(context)] },
-      { to: [policyPeers.hostDns] },
+      { to: [buildHostDnsPeer(context)] },
       { ports: [...policyPorts.hostApi] },
     ],
   })
+}
+
+/** The second label is that of a host cluster which is itself a virtual cluster. */
+function buildHostDnsPeer(context: TemplateContext): NetworkPolicyPeer {
+  if (hasOldBehaviour(context, 'one-host-dns-label')) return policyPeers.hostDns
+  const matchExpressions = [{ key: 'k8s-app', operator: 'In', values: ['kube-dns', 'vcluster-kube-dns'] }]
+  return { ...policyPeers.hostDns, podSelector: { matchExpressions } }
 }
 
 /**
