@@ -37,6 +37,9 @@ jobs:
       - run: bash scripts/test/tools/install-other-browsers.sh
       - run: npm run test:exhaustive -- --ci
       - run: PROMTOOL=$(bash scripts/test/tools/get-promtool.sh) npm run test:alerts
+      - run: |
+          helm=$(bash scripts/workflows/get-helm.sh)
+          HELM=$helm npm run test:unit -- scripts/generate/charts
   # main is audited by weekly.yml.
   audit:
     if: github.event_name == 'pull_request'

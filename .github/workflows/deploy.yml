@@ -86,21 +86,23 @@ jobs:
           node-version-file: .nvmrc
       - run: npm ci
       - run: npm run build
-      - id: charts
-        run: npm run charts -- --repo "$CHART_REPOSITORY" --sources "$CHART_SOURCES" --out dist/charts --news news/news.md
-        timeout-minutes: 10
+      # Shared links may need the charts that are already published. Only a manual run may lose them.
+      - if: vars.KEEP_CHARTS != 'false'
+        run: |
+          site=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)
+          npm run charts -- --site "$site" --out dist/charts
+        continue-on-error: ${{ github.event_name == 'workflow_dispatch' }}
+        env:
+          GH_TOKEN: ${{ github.token }}
+      # This step removes no chart, and leaves a valid list wherever it stops.
+      - run: |
+          helm=$(bash scripts/workflows/get-helm.sh)
+          HELM=$helm npm run charts -- --repo "$CHART_REPOSITORY" --sources "$CHART_SOURCES" --out dist/charts --news news/news.md
+        timeout-minutes: 12
         continue-on-error: true
         env:
           CHART_REPOSITORY: ${{ vars.CHART_REPOSITORY || 'https://charts.loft.sh' }}
           CHART_SOURCES: ${{ vars.CHART_SOURCES || 'https://raw.githubusercontent.com/loft-sh' }}
-      # Shared links may need the charts that are already published. Only a manual run may lose them.
-      - if: steps.charts.outcome != 'success'
-        run: |
-          site=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)
-          node --import tsx scripts/workflows/keep-charts.ts "$site" dist/charts
-        continue-on-error: ${{ github.event_name == 'workflow_dispatch' }}
-        env:
-          GH_TOKEN: ${{ github.token }}
       - run: bash scripts/workflows/new-charts.sh save
         continue-on-error: true
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

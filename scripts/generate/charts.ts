@@ -1,74 +1,62 @@
-import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { download } from './charts/download.ts'
-import { latestPatches, storeCharts } from './charts/store-charts.ts'
+import { helmVersion, renderWithHelm } from '../test/helm-check/renderings.ts'
+import { attempt, type Job } from './charts/job.ts'
+import { writeNews } from './charts/news.ts'
+import { copyPublishedCharts } from './charts/published-charts.ts'
+import { storeCharts } from './charts/store-charts.ts'
 
 /**
- * `npm run charts -- --repo URL --out FOLDER [--news FILE]`: adds vCluster charts that are newer than the
- * built-in ones to the site's files, so that the page can offer them. Exits with 1 if a chart was skipped.
+ * `npm run charts -- --out FOLDER [options]`: adds vCluster charts to a folder of the site, so that the page can
+ * offer them. Never removes one. Exits with 1 if anything failed.
  *
+ *   --site URL     first copies the charts of the published site
+ *   --repo URL     adds the releases of this repository that we render like `helm` from the PATH (or HELM)
+ *   --sources URL  has the files of vCluster's repositories, for images and support dates
  *   --news FILE    adds the new versions to the checkout, and writes the output of `add-version` to the file
- *   --sources URL  where `--news` finds the files of vCluster's repositories, for images and support dates
  */
 
-const { repo, out, news, sources } = parseArgs({
+const { site, repo, out, news, sources } = parseArgs({
   options: {
+    site: { type: 'string' },
     repo: { type: 'string' },
     out: { type: 'string' },
     news: { type: 'string' },
     sources: { type: 'string', default: 'https://raw.githubusercontent.com/loft-sh' },
   },
 }).values
-if (!repo || !out) throw new Error('usage: charts --repo URL --out FOLDER [--news FILE]')
+if (!out || !(repo ?? site))
+  throw new Error('usage: charts --out FOLDER [--site URL] [--repo URL] [--sources URL] [--news FILE]')
 
-const stored = await storeCharts(repo, out, (skipped) => {
-  console.error(skipped)
-  process.exitCode = 1
-})
-console.log(
-  `${stored.length} charts stored: ${stored.map(({ version }) => version).join(', ') || 'none are new'}`,
-)
+/** Leaves time for `--news` within the limit of the step in deploy.yml. */
+const checkingMs = 5 * 60_000
 
-const supportDates = `${sources}/vcluster-docs/main/docs/_partials/vcluster_supported_versions.mdx`
-const images = (version: string): string => `${sources}/vcluster/v${version}/config/default_extra_values.go`
+// One line each, because GitHub would read a line of a chart's output that starts with `::` as a command.
+const toLine = (text: string): string => text.replaceAll(/[\s\p{Cc}]+/gu, ' ').slice(0, 600)
 
-/**
- * Downloads a source of facts for an option; without the source, `add-version` keeps the facts that it has.
- */
-async function sourceOf(option: string, url: string, folder: string): Promise<readonly string[]> {
-  try {
-    const file = join(folder, option)
-    writeFileSync(file, await download(url, 1024 ** 2))
-    return [`--${option}`, file]
-  } catch (error) {
-    console.error(error instanceof Error ? error.message : error)
-    return []
+if (site) console.log(`${await copyPublishedCharts(site, out)} charts kept from ${site}`)
+if (repo) {
+  const job: Job = {
+    repo,
+    sources: sources.replace(/\/$/, ''),
+    folder: out,
+    today: new Date().toISOString().slice(0, 10),
+    hasTime: () => performance.now() < checkingMs,
+    renderWithHelm,
+    log: (text) => console.log(toLine(text)),
+    warn(text) {
+      console.error(`${process.env['GITHUB_ACTIONS'] ? '::warning::' : ''}${toLine(text)}`)
+      process.exitCode = 1
+    },
   }
-}
-
-/**
- * The output of `add-version` for a package. Minor versions are added one by one, because each builds on the
- * previous one.
- */
-async function port(file: string, version: string): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'facts-'))
-  const facts = [
-    ...(await sourceOf('kubernetes', images(version), folder)),
-    ...(await sourceOf('support', supportDates, folder)),
-  ]
-  const script = join(import.meta.dirname, 'add-version.ts')
-  const args = ['--import', 'tsx', script, join(out ?? '', file), ...facts]
-  const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
-  return `## ${version}\n\n\`\`\`\n${(stdout + stderr).slice(0, 20_000)}\n\`\`\`\n`
-}
-
-if (news) {
-  const reports: string[] = []
-  for (const { file, version } of latestPatches(stored)) reports.push(await port(file, version))
-  mkdirSync(dirname(news), { recursive: true })
-  if (reports.length > 0)
-    writeFileSync(news, `${reports.join('\n')}\nCONTRIBUTING.md describes the next steps.\n`)
+  const helm = await attempt(job, 'No chart was checked. Install Helm, or set HELM to its path', () => {
+    const version = helmVersion()
+    if (!version) throw new Error('`helm version` failed')
+    return version
+  })
+  if (helm) {
+    const charts = await storeCharts(job)
+    const offered = charts.filter(({ verified }) => verified).map(({ version }) => version)
+    console.log(`${charts.length} charts stored. Offered: ${offered.join(', ') || 'none'}`)
+    if (news) await writeNews(job, charts, news)
+  }
 }

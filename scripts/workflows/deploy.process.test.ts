@@ -10,6 +10,7 @@ case $* in
   test) exit "\${TEST_EXIT:-0}" ;;
   'run build') mkdir dist ;;
   'run build:release') mkdir -p release && touch release/built && eval "$MEANWHILE" ;;
+  'run charts -- --site '*) exit "\${SITE_EXIT:-0}" ;;
   'run charts '*) mkdir news && echo '## 0.99.0' > news/news.md && echo {} > scripts/template-digests.json ;;
 esac
 `
@@ -42,9 +43,15 @@ async function deploy(event: string, more: NodeJS.ProcessEnv = {}): Promise<obje
     BASH_ENV: join(folder, 'quiet.sh'),
     GITHUB_REPOSITORY: 'owner/name',
     GH_CALLS: join(folder, 'calls'),
+    GH_SITE: 'unused',
+    HELM: 'unused',
     ...more,
   }
-  const variables = { 'vars.CHART_REPOSITORY': 'unused', 'vars.CHART_SOURCES': 'unused' }
+  const variables = {
+    'vars.KEEP_CHARTS': '',
+    'vars.CHART_REPOSITORY': 'unused',
+    'vars.CHART_SOURCES': 'unused',
+  }
   const results = await runWorkflow(
     { folder, env, variables, skipsTests: false },
     'deploy.yml',
@@ -74,11 +81,16 @@ test('neither a push nor the daily run publishes a commit whose tests fail', asy
 })
 
 test('without commit statuses, the daily run tests and publishes', async () => {
-  expect(await deploy('schedule', { GH_REFUSES: 'api' })).toEqual({
+  expect(await deploy('schedule', { GH_REFUSES: 'api */status' })).toEqual({
     tested: true,
     published: true,
     failed: [],
   })
+})
+
+test('only a manual run publishes without the charts of the published site', async () => {
+  expect(await deploy('schedule', { SITE_EXIT: '1' })).toMatchObject({ published: false, failed: ['build'] })
+  expect(await deploy('workflow_dispatch', { SITE_EXIT: '1' })).toMatchObject({ published: true })
 })
 
 test('a release commit gives way to a later push, which still needs its own tests', async () => {

@@ -3,7 +3,8 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } fr
 import { devNull, tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { packed, small } from '../../src/core/chart/package/charts.fixture.ts'
+import { small } from '../../src/core/chart/package/charts.fixture.ts'
+import { buildRepository } from '../generate/charts/repository.fixture.ts'
 import { runGit, runWorkflow, type Stage } from './rehearsal/run-workflow.ts'
 import { type Files, serveFiles } from './rehearsal/serve-files.ts'
 
@@ -31,7 +32,11 @@ const path = (process.env['PATH'] ?? '')
 const stage: Stage = {
   folder,
   skipsTests: options['skip-tests'],
-  variables: { 'vars.CHART_REPOSITORY': `${address}/repository`, 'vars.CHART_SOURCES': `${address}/sources` },
+  variables: {
+    'vars.KEEP_CHARTS': '',
+    'vars.CHART_REPOSITORY': `${address}/repository`,
+    'vars.CHART_SOURCES': `${address}/sources`,
+  },
   env: {
     ...process.env,
     PATH: [join(import.meta.dirname, 'rehearsal/bin'), ...path].join(delimiter),
@@ -69,8 +74,7 @@ try {
   ok(existsSync(join(site, 'index.html')), 'The site was not published')
   if (options.site) cpSync(site, options.site, { recursive: true })
 
-  files['/repository/index.yaml'] = 'entries: {vcluster: [{version: 0.99.0, urls: [new.tgz]}]}'
-  files['/repository/new.tgz'] = packed(small())
+  Object.assign(files, await buildRepository({ '0.99.0': small() }, new Date().toISOString()))
   const daily = await rehearse('The daily run, with a new chart', 'deploy.yml', 'schedule', main)
   ok(!daily.includes('npm test'), 'Unchanged sources were tested again')
   ok(existsSync(join(site, 'charts/vcluster-0.99.0.tgz')), 'The new chart was not published')

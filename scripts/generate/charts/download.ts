@@ -39,7 +39,7 @@ export async function downloadChart(url: string, version: string, limit: number)
 
 /** The header that an OCI registry asks anonymous visitors for. */
 async function tokenFor(address: string, headers: HeadersInit): Promise<Record<string, string>> {
-  const response = await fetch(address, { method: 'HEAD', headers, signal: AbortSignal.timeout(timeoutMs) })
+  const response = await send(address, headers, 'HEAD')
   const asked = response.headers.get('www-authenticate') ?? ''
   const part = (name: string): string => new RegExp(`${name}="([^"]*)"`).exec(asked)?.[1] ?? ''
   if (response.status !== 401 || !part('realm')) return {}
@@ -52,8 +52,15 @@ async function tokenFor(address: string, headers: HeadersInit): Promise<Record<s
   return { authorization: `Bearer ${token ?? other}` }
 }
 
+/** Keeps no connection open: while Helm blocks this process, we would miss that the server has closed it. */
+export function send(url: string, headers: HeadersInit = {}, method = 'GET'): Promise<Response> {
+  const allHeaders = new Headers(headers)
+  allHeaders.set('connection', 'close')
+  return fetch(url, { method, headers: allHeaders, signal: AbortSignal.timeout(timeoutMs) })
+}
+
 async function request(url: string, headers: HeadersInit): Promise<Response> {
-  const response = await fetch(url, { headers, signal: AbortSignal.timeout(timeoutMs) })
+  const response = await send(url, headers)
   if (!response.ok) throw new Error(`${url}: ${response.status} ${response.statusText}`)
   return response
 }

@@ -6,7 +6,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { packed, small } from '../../../src/core/chart/package/charts.fixture.ts'
-import { latestPatches, storeCharts } from './store-charts.ts'
+import { selectNews } from './news.ts'
+import { runDailyJob } from './repository.fixture.ts'
 
 const charts = new Map(
   ['0.99.2', '0.99.1', '0.99.0', '0.98.0', '0.97.0', '0.20.0'].map((version) => [
@@ -68,10 +69,12 @@ afterAll(() => {
 })
 
 test('stores new charts whose digest matches the repository', async () => {
-  const printed: string[] = []
-  const stored = await storeCharts(`${address}/repo`, out, (line) => printed.push(line))
+  const { charts: stored, warnings } = await runDailyJob(
+    {},
+    { repo: `${address}/repo`, folder: out, today: '2027-01-01' },
+  )
   expect(stored.map(({ version }) => version)).toEqual(['0.99.2', '0.99.1', '0.99.0', '0.98.0'])
-  expect(printed).toEqual([
+  expect(warnings.filter((line) => line.includes('skipped'))).toEqual([
     expect.stringMatching(/^0\.98\.9: skipped: Invalid URL/),
     expect.stringMatching(/^0\.97\.0: .*f00$/),
     expect.stringMatching(/^0\.96\.0: .* 404/),
@@ -84,9 +87,5 @@ test('stores new charts whose digest matches the repository', async () => {
     'vcluster-0.99.2.tgz',
   ])
   expect(JSON.parse(readFileSync(join(out, 'index.json'), 'utf8'))).toEqual(stored)
-  expect(latestPatches(stored).map(({ version }) => version)).toEqual(['0.98.0', '0.99.2'])
-})
-
-test('reports a missing repository', async () => {
-  await expect(storeCharts(`${address}/nowhere`, out, () => {})).rejects.toThrow('404')
+  expect((await selectNews(stored)).map(({ version }) => version)).toEqual(['0.98.0', '0.99.2'])
 })

@@ -1,116 +1,95 @@
-import { createHash } from 'node:crypto'
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { loadCatalog, chartMinorsNewestFirst } from '../../../src/core/chart/catalog/catalog.ts'
-import { fromYaml } from '../../../src/core/text/go/read-yaml.ts'
-import { compareVersions, parseVersion } from '../../../src/core/text/go/semver.ts'
-import { isObject, type Json } from '../../../src/core/text/json.ts'
+import { getCatalogOfExactVersion, loadCatalog } from '../../../src/core/chart/catalog/catalog.ts'
+import { canRenderChartExactly } from '../../../src/core/chart/catalog/seen-releases.ts'
 import { openChartPackage } from '../../../src/core/chart/package/open-package.ts'
-import { download, downloadChart } from './download.ts'
+import { toMinor } from '../../../src/core/text/formats/minor.ts'
+import { compareVersions, parseVersion } from '../../../src/core/text/go/semver.ts'
+import { addChart, computeDigest, readList, type StoredChart, writeList } from './chart-list.ts'
+import { attempt, type Job } from './job.ts'
+import { addReleaseFacts } from './release-facts.ts'
+import { downloadRelease, listReleases, type Release } from './repository.ts'
+import { compareWithBuiltIn, compareWithHelm, identifyEngine } from './verify.ts'
 
-/** A package stored with the site, as `index.json` lists it for the page. */
-export interface StoredChart {
-  readonly version: string
-  /** Its ID in configs and links. */
-  readonly id: string
-  readonly file: string
-}
-
-interface Release {
-  readonly version: string
-  /** Empty if the repository lists none. */
-  readonly digest: string
-  /** As in the repository: it may be relative, or no address at all. */
-  readonly url: string
-}
-
-const largest = { index: 50 * 1024 ** 2, chart: 5 * 1024 ** 2 }
-/** A longer list would not be useful. */
-const most = 40
-
-const list = (value: Json | undefined): readonly Json[] =>
-  Array.isArray(value) ? (value as readonly Json[]) : []
-const text = (value: Json | undefined): string => (typeof value === 'string' ? value : '')
+/** From here on, a built-in chart may be a reconstruction, or a port that was never compared with Helm. */
+const firstUnrecordedVersion = parseVersion('0.37.0')
 
 /**
- * The releases of the vCluster chart in a repository's `index.yaml`, without release candidates, newest
- * first.
+ * Brings the packages and the `index.json` of a folder up to date with a Helm repository. Links name packages by
+ * their content, so none is ever removed. Each is checked once, and again after our rendering has changed.
  */
-function releasesIn(index: Json): Release[] {
-  const entries = isObject(index) && isObject(index['entries']) ? list(index['entries']['vcluster']) : []
-  return entries
-    .filter(isObject)
-    .map((entry) => ({
-      version: text(entry['version']).replace(/^v/, ''),
-      digest: text(entry['digest']).replace(/^sha256:/, ''),
-      url: text(list(entry['urls'])[0]),
-    }))
-    .filter(({ version }) => /^\d+\.\d+\.\d+$/.test(version))
-    .toSorted((a, b) => compareVersions(parseVersion(b.version), parseVersion(a.version)))
-}
-
-const minorOfVersion = (version: string): string => version.replace(/\.\d+$/, '')
-
-/** Whether a release is newer than the built-in one of its minor version. */
-async function isNews({ version }: Release): Promise<boolean> {
-  const minor = minorOfVersion(version)
-  const known = await loadCatalog(minor)
-  const oldest = parseVersion(`${chartMinorsNewestFirst.at(-1)}.0`)
-  const than = known ? parseVersion(known.chartVersion) : oldest
-  return compareVersions(parseVersion(version), than) > 0
-}
-
-/**
- * Stores the packages of a Helm repository that are newer than the built-in versions, and an `index.json`, in
- * a folder of the site. Each must be a readable chart, with the digest from the repository if there is one,
- * as in Helm; others are reported and skipped.
- * @throws if the repository cannot be reached or read
- */
-export async function storeCharts(
-  repo: string,
-  folder: string,
-  log: (line: string) => void,
-): Promise<readonly StoredChart[]> {
-  const index = await download(`${repo.replace(/\/$/, '')}/index.yaml`, largest.index)
-  const releases = releasesIn(fromYaml(new TextDecoder().decode(index)))
-  if (releases.length === 0) throw new Error(`${repo} has no chart vcluster`)
-  const news: Release[] = []
-  for (const release of releases) if (news.length < most && (await isNews(release))) news.push(release)
-  mkdirSync(folder, { recursive: true })
-  const stored: StoredChart[] = []
-  for (const release of news)
-    try {
-      stored.push(await storeOne(release, repo, folder))
-    } catch (error) {
-      log(`${release.version}: skipped: ${error instanceof Error ? error.message : String(error)}`)
-    }
-  writeFileSync(join(folder, 'index.json'), `${JSON.stringify(stored)}\n`)
-  return stored
-}
-
-async function storeOne(
-  { version, digest, url }: Release,
-  repo: string,
-  folder: string,
-): Promise<StoredChart> {
-  const address = new URL(url, `${repo.replace(/\/$/, '')}/`).href
-  const { data, digest: promised } = await downloadChart(address, version, largest.chart)
-  const found = createHash('sha256').update(data).digest('hex')
-  const wrong = [digest, promised].find((item) => item && item !== found)
-  if (wrong) throw new Error(`the digest is ${found}, but the repository lists ${wrong}`)
-  const opened = await openChartPackage(data, 0)
-  if (opened.version !== version) throw new Error(`the package has version ${opened.version}`)
-  const file = `vcluster-${version}.tgz`
-  writeFileSync(join(folder, file), data)
-  return { version, id: opened.catalog.minor, file }
-}
-
-/** The latest of the stored releases of each minor version, oldest first. */
-export function latestPatches(stored: readonly StoredChart[]): readonly StoredChart[] {
-  const latest = new Map<string, StoredChart>()
-  for (const chart of stored) {
-    const minor = minorOfVersion(chart.version)
-    if (!latest.has(minor)) latest.set(minor, chart)
+export async function storeCharts(job: Job): Promise<readonly StoredChart[]> {
+  const engine = identifyEngine()
+  const verified = readList(job.folder).filter((chart) => chart.verified)
+  const releases = (await attempt(job, `${job.repo} cannot be read`, () => listReleases(job.repo))) ?? []
+  const unverified: Release[] = []
+  // Without a digest in the repository, only a download tells whether a release was republished.
+  const maybeRepublished: Release[] = []
+  for (const release of releases) {
+    const stored = verified.find(({ version }) => version === release.version)
+    if (stored ? stored.digest === release.digest : !(await isWanted(job, release))) continue
+    if (stored && !release.digest) maybeRepublished.push(release)
+    else unverified.push(release)
   }
-  return [...latest.values()].toReversed()
+
+  const postponed = new Set<string>()
+  async function check(version: string, load: () => Uint8Array | Promise<Uint8Array>): Promise<void> {
+    if (job.hasTime())
+      await attempt(job, `${version}: skipped`, async () => storePackage(job, engine, version, await load()))
+    else postponed.add(version)
+  }
+  for (const release of unverified) await check(release.version, () => downloadRelease(job.repo, release))
+  for (const chart of readList(job.folder))
+    if (chart.verified && chart.engine !== engine)
+      await check(chart.version, () => readFileSync(join(job.folder, chart.file)))
+  for (const release of maybeRepublished)
+    await check(release.version, () => downloadRelease(job.repo, release))
+  if (postponed.size > 0) job.log(`Out of time. The next run checks ${[...postponed].join(', ')}`)
+
+  writeList(job.folder, await addReleaseFacts(job, readList(job.folder)))
+  return readList(job.folder)
+}
+
+async function isWanted({ folder }: Job, { version }: Release): Promise<boolean> {
+  if (compareVersions(parseVersion(version), firstUnrecordedVersion) >= 0) return true
+  const builtIn = await loadCatalog(toMinor(version))
+  if (!builtIn) return false
+  return (
+    !canRenderChartExactly(getCatalogOfExactVersion(builtIn, version)) ||
+    readList(folder).some((chart) => chart.version === version)
+  )
+}
+
+async function storePackage(job: Job, engine: string, version: string, data: Uint8Array): Promise<void> {
+  const charts = readList(job.folder)
+  const digest = computeDigest(data)
+  const earlier = charts.filter((chart) => chart.version === version)
+  if (earlier.some((chart) => chart.verified && chart.digest === digest && chart.engine === engine)) return
+
+  const opened = await openChartPackage(data, Date.now())
+  const id = opened.catalog.minor
+  if (opened.version !== version) throw new Error(`the package has version ${opened.version}`)
+  if (!id.startsWith(`${version}@`) || opened.valuesPrefix.length > 0)
+    throw new Error('the wizard cannot use the package as a release of vCluster')
+  const fault = await compareWithHelm(job, opened, data)
+  const difference = fault ? null : await compareWithBuiltIn(opened)
+
+  // Helm installs only this package now, so what we knew about the version no longer holds.
+  writeList(
+    job.folder,
+    charts.map((chart) => (chart.version === version ? withdraw(chart) : chart)),
+  )
+  if (fault) {
+    // It gets no new entry, because pages up to 1.5 offer every entry.
+    job.warn(`${version}: not offered: ${fault}`)
+    return
+  }
+  const file = earlier.find((chart) => chart.id === id)?.file ?? `vcluster-${version}.tgz`
+  const entry = withdraw({ ...earlier[0], version, id, file, digest, engine })
+  addChart(job.folder, { ...entry, verified: job.today, ...(difference && { replacesBuiltIn: true }) }, data)
+  job.log(`${version}: verified${difference ? `, and replaces the built-in chart: ${difference}` : ''}`)
+}
+
+function withdraw({ verified: _date, replacesBuiltIn: _replaces, ...chart }: StoredChart): StoredChart {
+  return chart
 }

@@ -46,7 +46,11 @@ const file = join(mkdtempSync(join(tmpdir(), 'helm-check-')), 'values.yaml')
 
 /** Runs `helm` from the PATH or HELM. @throws if it is not installed */
 function helm(args: readonly string[]): { status: number | null; stdout: string; stderr: string } {
-  const run = spawnSync(process.env['HELM'] ?? 'helm', args, { encoding: 'utf8', maxBuffer: 2 ** 30 })
+  const run = spawnSync(process.env['HELM'] ?? 'helm', args, {
+    encoding: 'utf8',
+    maxBuffer: 2 ** 30,
+    timeout: 60_000,
+  })
   if (run.error) throw run.error
   return run
 }

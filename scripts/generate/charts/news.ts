@@ -1,0 +1,52 @@
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { loadCatalog } from '../../../src/core/chart/catalog/catalog.ts'
+import { toMinor } from '../../../src/core/text/formats/minor.ts'
+import { compareVersions, parseVersion } from '../../../src/core/text/go/semver.ts'
+import type { StoredChart } from './chart-list.ts'
+import { attempt, type Job } from './job.ts'
+import { downloadSupportTable } from './release-facts.ts'
+
+/** Building versions in is optional, so without a limit every release would make the run longer. */
+const maxProposals = 5
+
+/** The latest verified release of each minor version, if it is newer than the built-in one; oldest first. */
+export async function selectNews(charts: readonly StoredChart[]): Promise<readonly StoredChart[]> {
+  const latest = new Map<string, StoredChart>()
+  for (const chart of charts) {
+    const minor = toMinor(chart.version)
+    const builtInVersion = (await loadCatalog(minor))?.chartVersion ?? '0.0.0'
+    const isNewer = compareVersions(parseVersion(chart.version), parseVersion(builtInVersion)) > 0
+    if (chart.verified && isNewer && !latest.has(minor)) latest.set(minor, chart)
+  }
+  return [...latest.values()].toReversed().slice(0, maxProposals)
+}
+
+/** Adds the new versions to the checkout one by one, because each builds on the previous one. */
+export async function writeNews(job: Job, charts: readonly StoredChart[], file: string): Promise<void> {
+  const news = await selectNews(charts)
+  if (news.length === 0) return
+  const supportTable = await attempt(job, 'The pull request lacks support dates', () =>
+    downloadSupportTable(job),
+  )
+  const reports = news.map((chart) => runAddVersion(job, chart, supportTable))
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, `${reports.join('\n')}\nCONTRIBUTING.md describes the next steps.\n`)
+}
+
+function runAddVersion(job: Job, { file, version, kubernetesImages }: StoredChart, support?: string): string {
+  const folder = mkdtempSync(join(tmpdir(), 'facts-'))
+  const args = ['--import', 'tsx', join(import.meta.dirname, '../add-version.ts'), join(job.folder, file)]
+  const kubernetes = kubernetesImages && JSON.stringify(kubernetesImages)
+  for (const [option, text] of Object.entries({ kubernetes, support })) {
+    if (!text) continue
+    writeFileSync(join(folder, option), text)
+    args.push(`--${option}`, join(folder, option))
+  }
+  const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
+  rmSync(folder, { recursive: true })
+  // GitHub allows 65,536 characters in the text of a pull request.
+  return `## ${version}\n\n\`\`\`\n${(stdout + stderr).slice(0, 60_000 / maxProposals)}\n\`\`\`\n`
+}

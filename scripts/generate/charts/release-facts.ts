@@ -1,0 +1,53 @@
+import { loadCatalog } from '../../../src/core/chart/catalog/catalog.ts'
+import builtInSupport from '../../../src/core/chart/facts/support.json'
+import type { ChartMinorFacts } from '../../../src/core/chart/facts/support.ts'
+import { toMinor } from '../../../src/core/text/formats/minor.ts'
+import { readImages, readSupportDates } from '../add-version/sources.ts'
+import type { StoredChart } from './chart-list.ts'
+import { download } from './download.ts'
+import { attempt, type Job } from './job.ts'
+
+const builtInFacts: Readonly<Record<string, ChartMinorFacts>> = builtInSupport.releases
+
+const downloadText = async (url: string): Promise<string> =>
+  new TextDecoder().decode(await download(url, 1024 ** 2))
+
+export const downloadSupportTable = ({ sources }: Job): Promise<string> =>
+  downloadText(`${sources}/vcluster-docs/main/docs/_partials/vcluster_supported_versions.mdx`)
+
+/** Adds what packages do not contain. If a source fails, the entries keep what they have until the next run. */
+export async function addReleaseFacts(
+  job: Job,
+  charts: readonly StoredChart[],
+): Promise<readonly StoredChart[]> {
+  if (charts.length === 0) return charts
+  const datesByMinor = await attempt(job, 'The support dates were not updated', async () =>
+    readSupportDates(await downloadSupportTable(job)),
+  )
+
+  async function addFacts(chart: StoredChart): Promise<StoredChart> {
+    const minor = toMinor(chart.version)
+    const dates =
+      datesByMinor?.get(minor) ??
+      charts.find((other) => other.support && toMinor(other.version) === minor)?.support
+    const support = dates ? { ...builtInFacts[minor], ...dates } : builtInFacts[minor]
+    if (datesByMinor && !support) job.warn(`${chart.version}: the documentation has no support dates yet`)
+    const kubernetesImages =
+      chart.kubernetesImages ??
+      (await attempt(job, `${chart.version}: no list of Kubernetes images`, () => downloadImages(job, chart)))
+    return { ...chart, ...(support && { support }), ...(kubernetesImages && { kubernetesImages }) }
+  }
+  // At once, so that a server that does not answer costs one timeout, and not one for each release.
+  return Promise.all(charts.map(addFacts))
+}
+
+async function downloadImages(
+  { sources }: Job,
+  { version }: StoredChart,
+): Promise<StoredChart['kubernetesImages']> {
+  const builtIn = (await loadCatalog(toMinor(version)))?.kubernetesVersionSupport
+  // Old minor versions have other components, which `readImages` does not know.
+  if (builtIn && !builtIn['k8s']) return undefined
+  const source = await downloadText(`${sources}/vcluster/v${version}/config/default_extra_values.go`)
+  return { ...builtIn, ...readImages(source) }
+}
