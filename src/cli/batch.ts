@@ -3,6 +3,7 @@ import { type BatchJob, type Io } from './command.ts'
 import { WorkerPool } from './worker-pool.ts'
 import { readLines } from './read-input.ts'
 import { warnIfVersionUnverified } from './built-in-charts.ts'
+import { getChartsFolder } from './options/charts-scope.ts'
 
 // Runs `--batch`: reads one request as JSON from each line of standard input, and prints one answer for each.
 // Large batches use worker threads.
@@ -92,7 +93,7 @@ function startPool(io: Io, job: BatchJob): OrderedWorkerPool | null {
   const coreCount = availableParallelism()
   const startWorker = io.startWorker
   if (!startWorker || coreCount === 1) return null
-  const pool = new WorkerPool(() => startWorker(job), coreCount)
+  const pool = new WorkerPool(() => startWorker(job, getChartsFolder()), coreCount)
   const pendingWrites: Promise<void>[] = []
   let lastWrite = Promise.resolve()
   return {

@@ -6,6 +6,7 @@ import {
   type LoadedChart,
   chartMinorsNewestFirst,
 } from '../core/index.ts'
+import { parsePatchNumber, toMinor } from '../core/text/formats/minor.ts'
 import type { ReadingIo } from './command.ts'
 import { getChartsFolder } from './options/charts-scope.ts'
 import { formatPullCommand } from './options/pull-command.ts'
@@ -96,8 +97,6 @@ export function describeHowToFetch(version: string): string {
   const folder = getChartsFolder()
   if (folder === undefined)
     return `Fetch its package, and add --charts charts: mkdir -p charts && ${formatPullCommand(version, 'charts')}`
-  const file = `vcluster-${version}${version === resolveVersion(version).minor ? '.*' : ''}.tgz`
+  const file = `vcluster-${parsePatchNumber(version) === null ? `${toMinor(version)}.*` : version}.tgz`
   return `There is no ${file} in ${folder}. Fetch that package: ${formatPullCommand(version, folder)}`
 }
-
-export { loadChartVersion as loadBuiltInChart, loadChartVersionOrThrow as loadBuiltInChartOrThrow }

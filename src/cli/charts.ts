@@ -1,15 +1,12 @@
-import {
-  chartMinorsNewestStableFirst,
-  type LoadedChart,
-  parseMinorNumber,
-  chartMinorsNewestFirst,
-} from '../core/index.ts'
+import { chartMinorsNewestStableFirst, type LoadedChart } from '../core/index.ts'
 import type { OpenedChartPackage } from '../core/chart/package/open-package.ts'
+import { resolveVersion } from '../core/chart/releases/resolve-version.ts'
+import { toMinor } from '../core/text/formats/minor.ts'
 import { type ReadingIo } from './command.ts'
 import { getErrorMessage, UsageError } from './usage-error.ts'
 import { loadChartVersionOrThrow } from './built-in-charts.ts'
 
-// Resolves the option `--chart`, which is either a built-in version or the path of the user's own chart.
+// Resolves the option `--chart`, which is either a version or the path of the user's own chart.
 
 /** Loads the code for the user's own charts on demand, because few runs need the template interpreter. */
 export const importPackageSupport = () => import('../core/chart/package/open-package.ts')
@@ -67,10 +64,11 @@ async function openUserChart(
   }
 }
 
-/** Returns the minor version of a chart if it is built in, and otherwise the newest stable one. */
-export function findBuiltInMinorOrNewest({ catalog }: LoadedChart): string | undefined {
-  // Built-in minors have the form `0.36`, so only the second number of the chart's version is compared.
-  const minor = `0.${parseMinorNumber(catalog.minor)}`
-  const [newestStableMinor] = chartMinorsNewestStableFirst
-  return chartMinorsNewestFirst.includes(minor) ? minor : newestStableMinor
+/**
+ * Returns the ID of the chart by which the import judges values. The import cannot load the user's own chart,
+ * so that gets the built-in chart of its minor version, or else the newest stable one.
+ */
+export function chooseImportTarget({ catalog }: LoadedChart): string | undefined {
+  if (!catalog.userChart) return catalog.minor
+  return resolveVersion(toMinor(catalog.minor), []).id ?? chartMinorsNewestStableFirst[0]
 }

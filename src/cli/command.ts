@@ -100,7 +100,7 @@ export interface Io extends ReadingIo {
   /**
    * Starts a worker thread that answers input lines of `--batch`; missing if everything runs in one thread.
    */
-  readonly startWorker?: (job: BatchJob) => Worker
+  readonly startWorker?: (job: BatchJob, chartsFolder: string | undefined) => Worker
 }
 
 /** Prints a file that the user asked for, including its secrets. */

@@ -14,14 +14,17 @@ import {
   dumpValuesYaml,
   setHeaderVersion,
 } from '../core/index.ts'
+import { formatChartVersion, isChartPackageId } from '../core/text/formats/minor.ts'
+import { describeHowToFetch } from './built-in-charts.ts'
 import { printUnredacted, type ReadingIo } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { toPrintableLine } from './safe-text.ts'
-import { loadChartOption, findBuiltInMinorOrNewest } from './charts.ts'
+import { loadChartOption, chooseImportTarget } from './charts.ts'
 import { chartsOption } from './options/common.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import { readPathOrText } from './read-input.ts'
+import { dropMissingChartVersion } from './import-values.ts'
 
 // The command `convert`. It extracts the values from almost any file that installs vCluster, and prints them
 // as a values file for a target chart version.
@@ -91,7 +94,9 @@ export const convertCommand = defineCommand({
       io.err(describeFailure(source.name, importResult))
       return 1
     }
-    const migratedRelease = await migrateSettingsToTargetMinor(importResult)
+    const migratedRelease = await migrateSettingsToTargetMinor(
+      requestedMinor ? dropMissingChartVersion(importResult) : importResult,
+    )
     io.err(describeImport(source.name, migratedRelease))
     const valuesFile = await formatValuesFile(migratedRelease, {
       shouldUpdateHeader: requestedMinor !== undefined,
@@ -107,7 +112,7 @@ async function resolveRequestedMinor(
 ): Promise<string | undefined> {
   if (chartOption === undefined) return undefined
   const selection = await loadChartOption(io, chartOption)
-  return findBuiltInMinorOrNewest(selection.chart)
+  return chooseImportTarget(selection.chart)
 }
 
 /** Returns a line such as `values.yaml:3:1: The message. Choose one with --name a|b.` */
@@ -157,10 +162,14 @@ function hasHeaderForMinor(valuesFileText: string, minor: string): boolean {
 function describeImport(fileName: string, importedRelease: ImportedRelease): string {
   const { title, declaredChart, targetMinor, compatibleMinors, release, notes } = importedRelease
   const lines = [title]
-  if (declaredChart) lines.push(`chart ${declaredChart.minor}: ${declaredChart.versionSource}`)
+  if (declaredChart)
+    lines.push(`chart ${formatChartVersion(declaredChart.minor)}: ${declaredChart.versionSource}`)
   if (release.name !== undefined) lines.push(`release ${release.name}`)
   if (release.namespace !== undefined) lines.push(`namespace ${release.namespace}`)
-  lines.push(`for chart ${targetMinor}; ${describeCompatibleMinors(compatibleMinors)}`)
+  // `compatibleMinors` knows only the built-in charts.
+  if (isChartPackageId(targetMinor)) lines.push(`for chart ${formatChartVersion(targetMinor)}`)
+  else lines.push(`for chart ${targetMinor}; ${describeCompatibleMinors(compatibleMinors)}`)
+  if (importedRelease.missingChartVersion) lines.push(describeHowToFetch(importedRelease.missingChartVersion))
   for (const { kind, path, message } of notes) {
     const pathPrefix = path.length > 0 ? `${formatPath(path)}: ` : ''
     lines.push(`${kind}: ${pathPrefix}${message}`)

@@ -1,3 +1,4 @@
+import { formatChartVersion } from '../core/text/formats/minor.ts'
 import { type NamedFile, importClustersInBatches } from '../repositories/index.ts'
 
 /**
@@ -11,7 +12,8 @@ export async function findDependencyVersion(files: readonly NamedFile[]): Promis
   for await (const { clusters } of importClustersInBatches(files)) {
     for (const { tracedCluster, importedRelease } of clusters) {
       if (!tracedCluster) continue
-      versions.add(tracedCluster.version?.value ?? importedRelease.declaredChart?.minor)
+      const chartId = importedRelease.declaredChart?.minor
+      versions.add(tracedCluster.version?.value ?? (chartId && formatChartVersion(chartId)))
     }
   }
   const [onlyVersion] = versions

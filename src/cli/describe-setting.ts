@@ -9,6 +9,7 @@ import {
   severities,
   tierNames,
 } from '../core/index.ts'
+import { formatChartVersion } from '../core/text/formats/minor.ts'
 import { findHelpText } from '../wizard/help/index.ts'
 import { findTranslatedSettingTitle } from '../wizard/help/setting-title.ts'
 import { formatFullPath } from '../wizard/search/path-text.ts'
@@ -80,7 +81,7 @@ async function listFacts(path: Path, catalog: Catalog): Promise<readonly Setting
 
   const facts = setting
     ? listCatalogFacts(setting, catalog)
-    : [{ label: 'Note', text: `chart ${catalog.minor} does not have this setting` }]
+    : [{ label: 'Note', text: `chart ${formatChartVersion(catalog.minor)} does not have this setting` }]
   if (!versionRange) return facts
   const versionsText = describeSettingVersions(versionRange).replace(versionsPrefixPattern, '')
   return [...facts, { label: 'Versions', text: versionsText }]
@@ -127,7 +128,7 @@ function formatDefault(setting: ChartSetting, catalog: Catalog): string {
 }
 
 function describeStatus(setting: ChartSetting, catalog: Catalog): string {
-  if (setting.isRejectedByChart) return `chart ${catalog.minor} rejects it`
+  if (setting.isRejectedByChart) return `chart ${formatChartVersion(catalog.minor)} rejects it`
   return setting.isDeprecated ? 'deprecated' : ''
 }
 

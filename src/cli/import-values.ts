@@ -71,6 +71,7 @@ export async function importValues(io: ReadingIo, request: ValuesRequest): Promi
   const firstResult = request.finishedImport ?? (await importFiles(io, splitFiles.vclusterFiles, request))
   if (!firstResult.ok) return { ...splitFiles, importResult: firstResult, referencedFiles: [] }
   let imported = request.ignoresHeaderVersion ? dropHeaderVersion(firstResult) : firstResult
+  if (request.hasChartOption) imported = dropMissingChartVersion(imported)
 
   // 3. If a value comes from a ConfigMap, for example, let its position point into the file of that
   //    ConfigMap.
@@ -89,6 +90,14 @@ export async function importValues(io: ReadingIo, request: ValuesRequest): Promi
     importResult: withOptions.imported,
     referencedFiles,
   }
+}
+
+/** A chart that the user names wins over the version in the files, so that version needs no package. */
+export function dropMissingChartVersion({
+  missingChartVersion: _,
+  ...imported
+}: ImportedRelease): ImportedRelease {
+  return imported
 }
 
 async function splitOffWrapperValues(
@@ -119,6 +128,13 @@ async function importFiles(
   if (!importResult.ok || !identityFromFolder) return importResult
 
   // `release` holds the name and the namespace.
-  const { release, exactChartVersion, declaredChart, installer } = identityFromFolder
-  return { ...importResult, release, exactChartVersion, declaredChart, installer }
+  const { release, exactChartVersion, declaredChart, installer, missingChartVersion } = identityFromFolder
+  return {
+    ...dropMissingChartVersion(importResult),
+    release,
+    exactChartVersion,
+    declaredChart,
+    installer,
+    ...(missingChartVersion && { missingChartVersion }),
+  }
 }

@@ -16,8 +16,9 @@ import {
   writeValuesBackOrExtract,
 } from '../core/exchange/import/index.ts'
 import { listSecrets } from '../core/cluster/secrets/index.ts'
+import { formatChartVersion } from '../core/text/formats/minor.ts'
 import { addsSecretToCommittableFile, type ValuesSource, type NamedFile } from '../repositories/index.ts'
-import { loadChartOption, findBuiltInMinorOrNewest } from './charts.ts'
+import { loadChartOption, chooseImportTarget } from './charts.ts'
 import { type NamedText, type PathOrText, type ReadingIo, helmTemplateDefaults } from './command.ts'
 import { importValues } from './import-values.ts'
 import { printRemarks } from './print-remarks.ts'
@@ -36,7 +37,7 @@ import { loadChartVersionOrThrow, warnIfVersionUnverified } from './built-in-cha
 /** Options that identify the virtual cluster and its values. */
 export interface ReleaseInput extends HelmSetOptionValues {
   readonly file?: readonly PathOrText[] | undefined
-  /** The `--chart` option: a version of our built-in chart, or the path of the user's own chart. */
+  /** The `--chart` option: a version, or the path of the user's own chart. */
   readonly chart?: string | undefined
   /** The release name. */
   readonly name?: string | undefined
@@ -164,7 +165,7 @@ export async function loadRelease(
 function buildImportOptions(input: ReleaseInput, requestedChart: LoadedChart | undefined): ImportOptions {
   return {
     release: input.release ?? input.name,
-    chart: requestedChart ? findBuiltInMinorOrNewest(requestedChart) : undefined,
+    chart: requestedChart ? chooseImportTarget(requestedChart) : undefined,
     shouldReadLikeHelm: true,
     objectsFromOtherFiles: (input.valuesSources ?? []).map(({ object }) => object),
   }
@@ -200,7 +201,7 @@ async function loadChartForFiles(
   // The files name no chart, so the import has set `targetMinor` to the newest version that fits the values.
   // A scan of a folder prints no remark about that, because the remark would repeat for many files.
   if (!isFromFolderScan(input) && targetMinor !== defaultConfig.chart) {
-    const message = `Chart ${targetMinor} is used, the newest one with all of these settings.`
+    const message = `Chart ${formatChartVersion(targetMinor)} is used, the newest one with all of these settings.`
     printRemarks(io, files, [{ kind: 'note', message }])
   }
   return loadChartVersionOrThrow(targetMinor)

@@ -1,4 +1,5 @@
 import type { ImportedRelease, ImportResult } from '../core/exchange/import/index.ts'
+import { describeHowToFetch } from './built-in-charts.ts'
 import type { NamedText, ReadingIo } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
 import { type FileRemark, listFileRemarks } from './remarks.ts'
@@ -23,6 +24,11 @@ export function printRemarksAndGetRelease(
   // Registers the secrets in the values, so that they are hidden in the output.
   io.secrets?.addInput(importResult.values)
   printRemarks(io, files, listFileRemarks(importResult))
+  const { missingChartVersion } = importResult
+  if (missingChartVersion) {
+    const message = `Chart ${missingChartVersion} is not built in, so an older one is used. ${describeHowToFetch(missingChartVersion)}`
+    printRemarks(io, files, [{ kind: 'note', message }])
+  }
   return importResult
 }
 

@@ -4,6 +4,7 @@ import type { ReadingIo } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
 import type { LoadedRelease } from './load-release.ts'
 import { printRemarksAndGetRelease } from './print-remarks.ts'
+import { UsageError } from './usage-error.ts'
 
 // Renders the manifests of the release that a command has loaded from its files and options.
 
@@ -37,6 +38,10 @@ export function renderRelease(
     kubeVersion,
   })
   if (result.ok) return { ...result, values }
+  // The newer chart may accept what the older one rejects.
+  const { missingChartVersion } = importedRelease
+  if (missingChartVersion)
+    throw new UsageError(`not checked: these values need the package of chart ${missingChartVersion}`)
 
   // For an error inside a template, name the setting that caused it, if we can tell.
   const explanation = explainTemplateError(valuesToRender, result)

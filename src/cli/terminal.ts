@@ -3,7 +3,6 @@ import { readFileSync, statSync } from 'node:fs'
 import { type MessagePort, isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
 import type { BatchJob, Io } from './command.ts'
 import { run } from './main.ts'
-import { getChartsFolder, runWithCharts } from './options/charts-scope.ts'
 import { standardStreams } from './system/standard-streams.ts'
 
 // The entry point of the command line: it connects the commands to Node's streams, files and threads.
@@ -41,6 +40,7 @@ export const finished = start()
 async function start(): Promise<void> {
   if (!isMainThread) {
     const { job, chartsFolder } = workerData as WorkerTask
+    const { runWithCharts } = await import('./options/charts-scope.ts')
     const port = parentPort
     if (port) await runWithCharts(chartsFolder, () => serveLines(port, job))
     return
@@ -52,8 +52,8 @@ async function start(): Promise<void> {
 }
 
 /** The thread runs this same file, because the built program has no separate entry point for workers. */
-function startWorker(job: BatchJob): Worker {
-  const task: WorkerTask = { job, chartsFolder: getChartsFolder() }
+function startWorker(job: BatchJob, chartsFolder: string | undefined): Worker {
+  const task: WorkerTask = { job, chartsFolder }
   return new Worker(new URL(import.meta.url), { workerData: task })
 }
 

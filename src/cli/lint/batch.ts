@@ -23,8 +23,10 @@ import {
   valuesInputSchema,
   createEnumSchema,
 } from '../../core/text/requests/fields.ts'
-import { findBuiltInMinorOrNewest } from '../charts.ts'
+import { resolveVersion } from '../../core/chart/releases/resolve-version.ts'
+import { chooseImportTarget } from '../charts.ts'
 import { answerJsonLines, type BatchLineError } from '../batch-lines.ts'
+import { dropMissingChartVersion } from '../import-values.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { checkValues } from './check-values.ts'
 import { toFindingsJson } from './findings-json.ts'
@@ -107,7 +109,10 @@ async function answerLintRequest(request: Request): Promise<LintAnswer> {
   const requestedChart = await loadChartVersion(request.chart)
   if (!requestedChart) return { error: { kind: 'schema', message: describeUnknownChart(request.chart) } }
   const chart = runningRelease
-    ? { ...requestedChart, runningChart: await loadChartVersion(runningRelease.chart) }
+    ? {
+        ...requestedChart,
+        runningChart: await loadChartVersion(runningRelease.version ?? runningRelease.chart),
+      }
     : requestedChart
   return { findings: await listRedactedFindings(request, chart, runningRelease) }
 }
@@ -157,11 +162,12 @@ async function importValues(
 ): Promise<{ readonly importResult: ImportResult; readonly release: Release }> {
   const requestedName = request.release.name
   const release = { ...request.release, name: requestedName ?? defaultRelease.name }
-  const importResult = await importFileText(request.values, {
+  const fileResult = await importFileText(request.values, {
     release: release.name,
-    chart: findBuiltInMinorOrNewest(chart),
+    chart: chooseImportTarget(chart),
     shouldReadLikeHelm: true,
   })
+  const importResult = fileResult.ok ? dropMissingChartVersion(fileResult) : fileResult
   if (requestedName !== null || !importResult.ok) return { importResult, release }
   return { importResult, release: inferReleaseNameFromSelectors(importResult.values, release) }
 }
@@ -180,7 +186,8 @@ function parseRunningRelease(requestedRunningRelease: Request['cluster']['previo
   }
   // For example, `v0.24.1` gives the version `0.24.1` and the minor `0.24`.
   const chartVersion = stripVersionPrefix(requestedRunningRelease.chart)
-  const chartMinor = chartVersion.split('.', 2).join('.')
-  if (chartVersion === chartMinor) return { ok: true, runningRelease: { chart: chartMinor, values } }
-  return { ok: true, runningRelease: { chart: chartMinor, values, version: chartVersion } }
+  const { id, minor } = resolveVersion(chartVersion)
+  const chart = id ?? minor
+  if (chartVersion === minor) return { ok: true, runningRelease: { chart, values } }
+  return { ok: true, runningRelease: { chart, values, version: chartVersion } }
 }

@@ -25,6 +25,7 @@ import { applyTeamPolicyToFindings } from '../team-file.ts'
 import { type ValuesAndFolderFiles, collectFixSafetyContext } from './fix-safety-context.ts'
 import { runRulesHidingAssumedNamespace, type AssumedReleaseParts } from './assumed-namespace.ts'
 import type { ConfigWithoutValues } from './config-without-values.ts'
+import { addNewerChartAdvice } from './newer-chart.ts'
 
 // The heart of `lint`: runs the rules on the imported values of one release, and adds the findings about the
 // file itself.
@@ -82,7 +83,7 @@ export function checkValues(
   )
   return {
     config,
-    findings: buildFinalFindings(importResult, valueFindings, options.team),
+    findings: buildFinalFindings(importResult, valueFindings, options.team, importResult.missingChartVersion),
     manualHostChecks: ruleResults.manualHostChecks,
     hostCheckResults: ruleResults.hostCheckResults,
   }
@@ -159,6 +160,7 @@ function buildDeriveOptions(
     valuesFileText: importedRelease.valuesFileText,
     hasVclusterPlatform: importedRelease.kind === 'platform',
     convertedFromDistro: importedRelease.convertedFromDistro,
+    missingChartVersion: importedRelease.missingChartVersion,
     team: teamPolicy,
   }
 }
@@ -204,11 +206,14 @@ export function buildFinalFindings(
   importedRelease: ImportedRelease,
   valueFindings: readonly Finding[],
   team: TeamConfig | null,
+  missingChartVersion: string | undefined,
 ): readonly Finding[] {
   const fileFindings = applyTeamPolicyToFindings(listFileFindings(importedRelease), team)
   const isConverted = importedRelease.convertedFromDistro !== null
   const adjustedFindings = isConverted ? valueFindings.map(downgradeAfterConversion) : valueFindings
-  return sortErrorsFirst([...fileFindings, ...adjustedFindings])
+  return sortErrorsFirst([...fileFindings, ...adjustedFindings]).map((finding) =>
+    addNewerChartAdvice(finding, missingChartVersion),
+  )
 }
 
 export function sortErrorsFirst(findings: readonly Finding[]): readonly Finding[] {

@@ -67,6 +67,7 @@ export function buildFixDeriveOptions(inputs: FixInputs): DeriveOptions {
     findScalarSpelling: importResult.findSpelling,
     hasVclusterPlatform: importResult.kind === 'platform',
     convertedFromDistro: importResult.convertedFromDistro,
+    missingChartVersion: importResult.missingChartVersion,
     team: buildTeamPolicyForRelease(importResult, inputs),
   }
 }

@@ -20,7 +20,7 @@ import { formatLintReport } from './report.ts'
 import type { CheckedConfiguration, FindingFilterOptions } from './report-findings.ts'
 import { runRulesHidingAssumedNamespace } from './assumed-namespace.ts'
 import type { LoadedRelease } from '../load-release.ts'
-import { findBuiltInMinorOrNewest } from '../charts.ts'
+import { chooseImportTarget } from '../charts.ts'
 import { getLintExitCode, type ReportOptions } from './options.ts'
 
 // `lint --fix` for a single file. It applies the safe fixes, prints the result or saves it (`--write`), and
@@ -97,8 +97,8 @@ async function fixInMemory(request: FixRequest): Promise<FixedFile | null> {
     : { text: request.originalFile.text, isWholeFile: true }
   if (!newFile) return null
 
-  // The import takes the number of a built-in chart version, such as `0.36`, and not a loaded chart.
-  const chartMinor = findBuiltInMinorOrNewest(chart)
+  // The import takes the ID of a chart, such as `0.36`, and not a loaded chart.
+  const chartMinor = chooseImportTarget(chart)
   const reimportResult = await importFileText(newFile.text, {
     release: originalConfig.release.name,
     chart: chartMinor,
@@ -197,7 +197,12 @@ function lintFixedFile(
     request.assumedNames,
   )
   const findings = reimportResult.ok
-    ? buildFinalFindings(reimportResult, ruleResults.findings, request.team)
+    ? buildFinalFindings(
+        reimportResult,
+        ruleResults.findings,
+        request.team,
+        request.importResult.missingChartVersion,
+      )
     : ruleResults.findings
   const verdict: LintVerdict = {
     config: fixResult.config,

@@ -8,6 +8,7 @@ import {
 } from '../../core/index.ts'
 import type { ValueLocator } from '../../core/exchange/import/index.ts'
 import { stripLineAndColumnPrefix } from '../describe-rejection.ts'
+import { isAboutNewerChart } from './newer-chart.ts'
 
 // Prepares the findings of `lint` for its report. It finds the file, line and column of each, decides which
 // ones are printed by default, and merges those that several virtual clusters share.
@@ -90,7 +91,8 @@ export function isPrintedByDefault(
   locateValue: ValueLocator,
 ): boolean {
   const { severity, filePosition, paths, missingFact } = finding
-  if (severity !== 'info' || notInstalledWithHelmRuleIds.has(finding.rule)) return true
+  if (severity !== 'info' || notInstalledWithHelmRuleIds.has(finding.rule) || isAboutNewerChart(finding))
+    return true
   const isAboutUnknownHostFact = missingFact !== undefined
   if (isAboutUnknownHostFact || isPurelyInformational(finding, hostChecks)) return false
   return filePosition !== undefined || paths.some((path) => isWrittenInFile(path, locateValue))

@@ -5,6 +5,7 @@ import { type Coverage, listGapFindings } from './coverage.ts'
 import type { LintTarget } from './folder-targets.ts'
 import { isPrintedByDefault, locateFindings, mergeEqualFindings, type LocatedFinding } from './locate.ts'
 import type { FailOn, ReportOptions } from './options.ts'
+import { isAboutNewerChart } from './newer-chart.ts'
 
 // Collects the findings for the report of `lint`, in any format. It gives them their positions, decides which
 // ones are printed, and combines those of several virtual clusters into one list.
@@ -57,7 +58,7 @@ export function createFindingFilter(
   const isMachineReadable = output === 'json' || output === 'sarif'
   const shouldPrintAll = isMachineReadable || all || verbose || configuration.failOn === 'info'
   if (shouldPrintAll) return () => true
-  if (isInFolder) return (finding) => finding.severity !== 'info'
+  if (isInFolder) return (finding) => finding.severity !== 'info' || isAboutNewerChart(finding)
   const locateValue = configuration.locateValue ?? (() => null)
   // For a single file, an `info` finding is printed only if it is about something that the user wrote.
   return (finding) => isPrintedByDefault(finding, configuration.verdict.manualHostChecks, locateValue)

@@ -1,10 +1,10 @@
 import { publicChartSource } from '../../core/exchange/installers/shared/commands.ts'
-import { parsePatchNumber } from '../../core/text/formats/minor.ts'
+import { parsePatchNumber, toMinor } from '../../core/text/formats/minor.ts'
 import { shellQuote } from '../../core/text/shell/command.ts'
 
 /** Returns the command that saves a release, or the newest release of a minor version, for `--charts`. */
 export function formatPullCommand(version: string, folder: string): string {
   const { chart, repository } = publicChartSource
-  const constraint = parsePatchNumber(version) === null ? `${version}.x` : version
+  const constraint = parsePatchNumber(version) === null ? `${toMinor(version)}.x` : version
   return `helm pull ${chart} --repo ${repository} --version ${shellQuote(constraint)} --destination ${shellQuote(folder)}`
 }
