@@ -29,7 +29,12 @@ const layers: readonly {
     packages: [],
     why: 'shell commands are built without knowing their purpose',
   },
-  { folder: 'core/chart/facts', may: [], packages: [], why: 'facts are plain data' },
+  {
+    folder: 'core/chart/facts',
+    may: ['core/chart/releases'],
+    packages: [],
+    why: 'facts are plain data, to which listed releases add their dates',
+  },
   {
     folder: 'core/chart/generators',
     may: [],
@@ -44,9 +49,15 @@ const layers: readonly {
   },
   {
     folder: 'core/chart/catalog',
-    may: ['core/chart/facts'],
+    may: ['core/chart/releases', 'core/chart/facts'],
     packages: ['@cfworker/json-schema'],
     why: 'the catalog only looks up facts about a chart',
+  },
+  {
+    folder: 'core/chart/releases',
+    may: ['core/chart/catalog', 'core/chart/facts'],
+    packages: [],
+    why: 'it only chooses among charts, and the caller opens the packages',
   },
   {
     folder: 'core/chart/render',
@@ -121,6 +132,7 @@ const layers: readonly {
   {
     folder: 'core/checks/rules',
     may: [
+      'core/chart/releases',
       'core/checks/engine',
       'core/checks/startup-validation',
       'core/cluster/assumptions',
@@ -146,7 +158,7 @@ const layers: readonly {
   },
   {
     folder: 'core/exchange/share',
-    may: ['core/cluster/secrets', 'core/cluster/assumptions', 'core/chart/catalog'],
+    may: ['core/chart/releases', 'core/cluster/secrets', 'core/cluster/assumptions', 'core/chart/catalog'],
     packages: ['fflate', 'zod', '@noble/hashes'],
     why: 'a link only encodes a config',
   },
@@ -177,6 +189,7 @@ const layers: readonly {
   {
     folder: 'core/operate/plan',
     may: [
+      'core/chart/releases',
       'core',
       'core/chart',
       'core/chart/catalog',
@@ -229,13 +242,14 @@ const layers: readonly {
   },
   {
     folder: 'core/exchange/import',
-    may: ['core/chart/catalog'],
+    may: ['core/chart/releases', 'core/chart/catalog'],
     packages: ['js-yaml', 'fflate', '@noble/hashes'],
     why: 'an import converts text to values, and checks nothing',
   },
   {
     folder: 'core/cluster/changes',
     may: [
+      'core/chart/releases',
       'core/chart/render',
       'core/cluster/topology',
       'core/cluster/assumptions',
@@ -293,6 +307,7 @@ const layers: readonly {
   {
     folder: 'repositories',
     may: [
+      'core/chart/releases',
       'repositories/fields',
       'repositories/evaluate',
       'core',
@@ -419,6 +434,12 @@ const entryPoints = new Set([
   'core/index.ts',
   'core/derive.ts',
   'core/chart/load-version.ts',
+  'core/chart/releases/chart-source.ts',
+  'core/chart/releases/listed-chart.ts',
+  'core/chart/releases/removed-settings.ts',
+  'core/chart/releases/resolve-version.ts',
+  'core/chart/releases/starting-chart.ts',
+  'core/checks/newer-chart.ts',
   'core/cluster/failures/index.ts',
   'core/text/requests/fields.ts',
   'core/chart/package/open-package.ts',

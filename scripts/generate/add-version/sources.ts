@@ -1,7 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Catalog } from '../../../src/core/chart/catalog/catalog.ts'
-import { adviseVersion, type ChartMinorFacts } from '../../../src/core/chart/facts/support.ts'
+import { adviseVersion } from '../../../src/core/chart/facts/support.ts'
+import type { ChartMinorFacts } from '../../../src/core/chart/releases/listed-chart.ts'
 import { compareMinors } from '../../../src/core/text/formats/minor.ts'
 
 type Images = Catalog['kubernetesVersionSupport']

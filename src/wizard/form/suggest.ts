@@ -8,11 +8,11 @@ import {
   chooseStartingPointStorageClass,
   type Platform,
   toMinor,
+  getTestedKubernetesRange,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { rankHostStorageClasses } from './host-classes.ts'
 import type { SuggestionProvider, Suggestion } from './step.ts'
-import { getTestedKubernetesRange } from '../../core/chart/facts/support.ts'
 import { isNewerThanRules, listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
 
 // The values that form fields suggest for image tags, image repositories and storage classes, each with a

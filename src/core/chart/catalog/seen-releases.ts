@@ -1,4 +1,5 @@
 import { type Catalog, getLatestPatchCatalog } from './catalog.ts'
+import { getListedCharts } from '../releases/chart-source.ts'
 
 // Tells whether we have verified our templates against the real chart of a patch version. Each minor version
 // has one "built-in" patch version: the latest one for which we have a catalog. An unverified patch version
@@ -40,6 +41,11 @@ const finalVersionPattern = /^\d+\.\d+\.(?<patch>\d+)$/
 export function canRenderChartExactly(catalog: Catalog): boolean {
   const builtInVersion = getLatestPatchCatalog(catalog).chartVersion
   if (catalog.userChart || catalog.chartVersion === builtInVersion) return true
+  const isVerifiedBySite = getListedCharts().some(
+    ({ version, verified, replacesBuiltIn }) =>
+      version === catalog.chartVersion && verified && !replacesBuiltIn,
+  )
+  if (isVerifiedBySite) return true
   const patchText = finalVersionPattern.exec(catalog.chartVersion)?.groups?.['patch']
   const lastVerifiedPatch = lastVerifiedPatchByMinor[catalog.minor]
   if (patchText === undefined || lastVerifiedPatch === undefined) return false

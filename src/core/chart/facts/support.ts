@@ -1,29 +1,9 @@
 import { compareMinors, toMinor } from '../../text/formats/minor.ts'
+import type { ChartMinorFacts } from '../releases/listed-chart.ts'
 import facts from './support.json'
 import { findListedChart, getListedCharts } from '../releases/chart-source.ts'
 
 // Tells how long each minor version of vCluster is supported, and which version to recommend.
-
-/**
- * Support dates, and the Kubernetes versions with which a chart minor version was tested. Source: the
- * vCluster documentation.
- */
-export interface ChartMinorFacts {
-  readonly released: string
-  /** Until this date, bugs are fixed. */
-  readonly endOfSupport: string
-  /** Until this date, serious vulnerabilities are fixed. */
-  readonly endOfLife: string
-  /** Recommended for new virtual clusters only. */
-  readonly isLimited?: boolean
-  /**
-   * Later dates apply to users of vCluster Platform. `platform` is the oldest Platform version that gets
-   * them.
-   */
-  readonly longTerm?: { readonly platform: string; readonly endOfSupport: string; readonly endOfLife: string }
-  /** The oldest and the newest Kubernetes version, for the host and the virtual cluster. */
-  readonly kubernetes?: readonly string[]
-}
 
 export const builtInFactsByMinor: Readonly<Record<string, ChartMinorFacts>> = facts.releases
 

@@ -1,7 +1,27 @@
 import { compareMinors, parsePatchNumber } from '../../text/formats/minor.ts'
 import { asMap, isObject, type Json } from '../../text/json.ts'
 import type { Catalog } from '../catalog/catalog.ts'
-import type { ChartMinorFacts } from '../facts/support.ts'
+
+/**
+ * Support dates, and the Kubernetes versions with which a chart minor version was tested. Source: the
+ * vCluster documentation.
+ */
+export interface ChartMinorFacts {
+  readonly released: string
+  /** Until this date, bugs are fixed. */
+  readonly endOfSupport: string
+  /** Until this date, serious vulnerabilities are fixed. */
+  readonly endOfLife: string
+  /** Recommended for new virtual clusters only. */
+  readonly isLimited?: boolean
+  /**
+   * Later dates apply to users of vCluster Platform. `platform` is the oldest Platform version that gets
+   * them.
+   */
+  readonly longTerm?: { readonly platform: string; readonly endOfSupport: string; readonly endOfLife: string }
+  /** The oldest and the newest Kubernetes version, for the host and the virtual cluster. */
+  readonly kubernetes?: readonly string[]
+}
 
 /** A release of vCluster's own chart that is available as a package: an entry of `charts/index.json`. */
 export interface ListedChart {

@@ -136,16 +136,19 @@ function mergeNameAndNamespace(fileReleases: readonly ImportedRelease[]): Releas
  */
 function selectChartVersion(
   fileReleases: readonly ImportedRelease[],
-): Pick<ImportedRelease, 'exactChartVersion' | 'declaredChart'> {
+): Pick<ImportedRelease, 'exactChartVersion' | 'declaredChart' | 'missingChartVersion'> {
   const releasesWithoutHeader = fileReleases.filter(({ declaredChart }) => !declaredChart?.isFromHeader)
   const hasVersionOutsideHeader = releasesWithoutHeader.some(
     ({ exactChartVersion, declaredChart }) => exactChartVersion !== null || declaredChart !== null,
   )
   const candidates = hasVersionOutsideHeader ? releasesWithoutHeader : fileReleases
+  const declaredChart = candidates.findLast((release) => release.declaredChart)?.declaredChart ?? null
+  const { missingChartVersion } = candidates.findLast((release) => release.missingChartVersion) ?? {}
   return {
+    ...(!declaredChart && missingChartVersion && { missingChartVersion }),
     exactChartVersion:
       candidates.findLast(({ exactChartVersion }) => exactChartVersion !== null)?.exactChartVersion ?? null,
-    declaredChart: candidates.findLast(({ declaredChart }) => declaredChart !== null)?.declaredChart ?? null,
+    declaredChart,
   }
 }
 
