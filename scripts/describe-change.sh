@@ -42,8 +42,9 @@ fi
 # A file that is only a part of a virtual cluster, such as a patch, says nothing by itself.
 whole_files() {
   (cd "$scratch" && wizard plan --from before --to after -o json || true) | node -e '
-    for (const { change, isOneFile, isUnknown, file } of JSON.parse(require("node:fs").readFileSync(0, "utf8")).clusters)
-      if (change === "changed" && isOneFile && !isUnknown) process.stdout.write(`${file.replace(/^after./, "")}\0`)'
+    for (const { change, isOneFile, isUnknown, effects, file } of JSON.parse(require("node:fs").readFileSync(0, "utf8")).clusters)
+      if (change === "changed" && isOneFile && (!isUnknown || effects.some(({ effect }) => effect === "upgrade-not-checked")))
+        process.stdout.write(`${file.replace(/^after./, "")}\0`)'
 }
 
 while IFS= read -r -d '' file; do

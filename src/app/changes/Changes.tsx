@@ -1,6 +1,11 @@
 import { Suspense, useState } from 'react'
 import { buildChangeRows } from '../../core/cluster/changes/index.ts'
-import { buildConfirmingPatch, installerTraitsById, type RunningReleaseState } from '../../core/index.ts'
+import {
+  buildConfirmingPatch,
+  installerTraitsById,
+  type RunningReleaseState,
+  formatChartVersion,
+} from '../../core/index.ts'
 import { emptyInstallerReport } from '../../repositories/fields/installer-report.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
@@ -14,7 +19,7 @@ import { useWizard } from '../base/state/store.ts'
 import { useStepHeadingRef } from '../base/text/step-title.ts'
 import styles from './Changes.module.css'
 import { FleetScopeRows } from './ChangeScope.tsx'
-import { UncheckedInstallerFieldList } from './InstallerFields.tsx'
+import { NotChecked } from './NotChecked.tsx'
 import { messages } from './messages.ts'
 import { NewFindings } from './NewFindings.tsx'
 import { TargetVersion } from './TargetVersion.tsx'
@@ -75,7 +80,7 @@ export default function Changes(): React.JSX.Element {
           <NewFindings runningRelease={previousRelease} />
         </Suspense>
       )}
-      <UncheckedInstallerFieldList report={installerReport} />
+      <NotChecked report={installerReport} analysis={hasChangedSettings ? analysis : null} />
       <ReleaseSection />
     </div>
   )
@@ -91,7 +96,7 @@ function RunningReleaseLine({
   const installerTitle = installerTraitsById[installer?.tool ?? 'helm'].title
   return (
     <p className={styles['running']}>
-      {messages.runningVersionAndInstaller(exactVersion ?? chartMinor, installerTitle)}
+      {messages.runningVersionAndInstaller(exactVersion ?? formatChartVersion(chartMinor), installerTitle)}
       <Button variant="link" onClick={() => navigate(chooseRunningClusterRoute)}>
         {messages.openAnotherCluster()}
       </Button>

@@ -1,19 +1,13 @@
-import { resolveInstaller, installerTraitsById } from '../../core/index.ts'
 import {
-  formatUncheckedField,
   formatLocation,
-  getUncheckedFieldsTitle,
   type InstallerChange,
   type InstallerReport,
   isHarmful,
 } from '../../repositories/fields/installer-report.ts'
-import { Group } from '../../ui/Group.tsx'
-import { Panel, PanelRow, type Tone, StatusText } from '../../ui/Panel.tsx'
+import { Panel, type Tone, StatusText } from '../../ui/Panel.tsx'
 import { BreakAfterDots } from '../../ui/Text.tsx'
-import { useWizard } from '../base/state/store.ts'
 import styles from './Changes.module.css'
 import { ChangeRow, ChangeTable } from './ChangeTable.tsx'
-import { messages } from './messages.ts'
 
 // An installer such as Flux, Argo CD or Terraform has fields of its own besides the values. These components
 // show how those fields affect a change to a running virtual cluster.
@@ -72,35 +66,5 @@ export function InstallerFieldTable({ report }: ReportProps): React.JSX.Element 
         <InstallerFieldRows changes={report.changes} />
       </ChangeTable>
     </Panel>
-  )
-}
-
-/**
- * Lists the installer's fields that the page does not check, or says that it lacks the files to check any.
- */
-export function UncheckedInstallerFieldList({ report }: ReportProps): React.JSX.Element | null {
-  const installerId = useWizard(({ config }) => resolveInstaller(config).tool)
-  const hasOwnFile = installerTraitsById[installerId].mainFile !== undefined
-  const areFilesMissing = report === null && hasOwnFile
-  const hasUncheckedFields = Boolean(report?.uncheckedFields.length)
-  if (!areFilesMissing && !hasUncheckedFields) return null
-  return (
-    <Group title={getUncheckedFieldsTitle()}>
-      <Panel>
-        {areFilesMissing && (
-          <PanelRow>{messages.installerFilesNotOpen(installerTraitsById[installerId].title)}</PanelRow>
-        )}
-        {report?.uncheckedFields.map((field) => (
-          <PanelRow key={`${field.object} ${formatUncheckedField(field)}`} className={styles['field']}>
-            <code>
-              <BreakAfterDots text={formatUncheckedField(field)} />
-            </code>
-            <small>
-              {field.explanation} {formatLocation(field)}
-            </small>
-          </PanelRow>
-        ))}
-      </Panel>
-    </Group>
   )
 }

@@ -120,7 +120,7 @@ function useIntermediateDefects(
     const loadResult = use(chartPromise)
     if (!loadResult.ok) continue
     const { catalog } = loadResult.chart
-    const isRunningOrNew = catalog.minor === runningMinor || catalog.minor === newMinor
+    const isRunningOrNew = [runningMinor, newMinor].some((id) => compareMinors(id, catalog.minor) === 0)
     for (const defect of listDefects(catalog, runningRelease, config)) {
       // Older versions come later, and overwrite the entry.
       oldestMinorByDefect.set(defect, catalog.minor)

@@ -5,8 +5,6 @@ import {
   formatChartVersion,
   getLatestPatchCatalog,
   isLaterPatchOfSameMinor,
-  isChartPackageId,
-  chartMinorsNewestFirst,
   type RunningReleaseState,
   type Config,
 } from '../../core/index.ts'
@@ -22,12 +20,15 @@ import {
 } from '../base/state/version-advice.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
+import { toMinor } from '../../core/text/formats/minor.ts'
+import { listOfferedChartIds, resolveVersion } from '../../core/chart/releases/resolve-version.ts'
+import { findLaterListedPatch } from '../../repositories/upgrades/upgrade-targets.ts'
 
 // The row in which the user selects the vCluster version to upgrade to. It also says which one is
 // recommended.
 //
 // The config stores the selection as a chart ID, which is a minor version such as `0.36`, or the ID of a
-// chart that the user uploaded. That cannot express an upgrade from 0.36.0 to 0.36.1, which stays within the
+// chart package. A minor version cannot express an upgrade from 0.36.0 to 0.36.1, which stays within the
 // minor version. For such an upgrade, the chart ID remains `0.36`, and the running release gets the flag
 // `isPatched`. Despite its name, the flag means that the user wants the latest patch release.
 
@@ -49,10 +50,13 @@ export function TargetVersion({
   // A selection is queued until it can be applied, but is shown at once.
   const selectedChartId = useQueuedAnswer('chart') ?? config.chart
   const selectedCatalog = useWizard((state) => state.catalog)
-  const isUploadedChart = isChartPackageId(selectedChartId)
-  const uploadedChartOptions = isUploadedChart
-    ? [{ value: selectedChartId, label: formatChartVersion(selectedChartId) }]
-    : []
+  const isUploadedChart = resolveVersion(selectedChartId).kind === 'unknown'
+  const runningVersion = useWizard(({ view }) => view.runningChanges?.runningRelease.catalog.chartVersion)
+  const chartIds = listTargetChartIds(
+    runningRelease.chart,
+    runningRelease.version ?? runningVersion,
+    selectedChartId,
+  )
   const isLatestPatchSelected = selectedChartId === runningRelease.chart && runningRelease.isPatched
   const recommendedMinor = recommendChartMinor(config)
   const isUpgradeRecommended = !isUploadedChart && compareMinors(recommendedMinor, selectedChartId) > 0
@@ -73,7 +77,7 @@ export function TargetVersion({
           <span id={adviceId}>{describeUpgradeAdvice(config)}</span>{' '}
           {isUpgradeRecommended && (
             <Button variant="link" onClick={selectRecommendedVersion}>
-              {messages.upgradeTo(recommendedMinor)}
+              {messages.upgradeTo(toMinor(recommendedMinor))}
             </Button>
           )}
         </>
@@ -84,7 +88,7 @@ export function TargetVersion({
         className={styles['target']}
         aria-describedby={adviceId}
         value={isLatestPatchSelected ? latestPatchOption : selectedChartId}
-        options={[...uploadedChartOptions, ...listVersionOptions(runningRelease, selectedCatalog, config)]}
+        options={listVersionOptions(chartIds, runningRelease, selectedCatalog, config)}
         onChange={(event) => selectVersion(event.target.value, runningRelease)}
       />
     </LabelledRow>
@@ -107,11 +111,25 @@ function selectVersion(optionValue: string, runningRelease: RunningReleaseState)
   )
 }
 
+/** Lists the running chart, its newest listed patch release and each later minor version, newest first. */
+function listTargetChartIds(
+  runningId: string,
+  runningVersion: string | undefined,
+  selectedId: string,
+): readonly string[] {
+  const laterIds = listOfferedChartIds().filter((id) => compareMinors(id, runningId) > 0)
+  const patch = runningVersion === undefined ? undefined : findLaterListedPatch(runningVersion)
+  const ids = [...laterIds, ...(patch ? [patch.id] : []), runningId]
+  // vCluster cannot be downgraded. But a link or a file may already ask for any version.
+  return ids.includes(selectedId) ? ids : [selectedId, ...ids].toSorted((a, b) => compareMinors(b, a))
+}
+
 /**
- * Lists the running minor version and each later one. If the running one is selected and has a newer patch
- * release, it gets two options: the newer release, and the version that runs now.
+ * If the running chart is selected and has a newer built-in patch release, it gets two options: the newer
+ * release, and the version that runs now.
  */
 function listVersionOptions(
+  chartIds: readonly string[],
   runningRelease: RunningReleaseState,
   selectedCatalog: Catalog,
   config: Config,
@@ -122,11 +140,12 @@ function listVersionOptions(
   const canOfferPatch =
     isRunningMinorSelected &&
     runningVersion !== undefined &&
-    isBehindLatestPatch(runningVersion, latestPatchVersion)
+    isBehindLatestPatch(runningVersion, latestPatchVersion) &&
+    (runningRelease.isPatched === true || resolveVersion(latestPatchVersion).kind === 'built-in')
   const options: VersionOption[] = []
-  for (const minor of chartMinorsNewestFirst) {
-    // vCluster cannot be downgraded. But a link or a file may already ask for an older version.
-    if (compareMinors(minor, runningMinor) < 0 && minor !== config.chart) continue
+  for (const minor of chartIds) {
+    const isOfferedAsBuiltInPatch = canOfferPatch && formatChartVersion(minor) === latestPatchVersion
+    if (isOfferedAsBuiltInPatch) continue
     const supportText = describeChartSupport(minor, config)
     const formatLabel = (version: string): string => (supportText ? `${version}, ${supportText}` : version)
     if (canOfferPatch && minor === runningMinor) {
@@ -135,7 +154,7 @@ function listVersionOptions(
         { value: minor, label: runningVersion },
       )
     } else {
-      options.push({ value: minor, label: formatLabel(minor) })
+      options.push({ value: minor, label: formatLabel(formatChartVersion(minor)) })
     }
   }
   return options

@@ -5,6 +5,7 @@ import { describePlan } from './describe-plan.ts'
 import { messages } from './messages.ts'
 import { downloadUpgradeValues } from './upgrade-files.ts'
 import styles from './UpgradePane.module.css'
+import { getChartMinor, getExactReleaseNotesUrl } from '../../core/cluster/changes/index.ts'
 
 // The lines that give an overview above the steps of an upgrade plan: a summary with links to release notes,
 // and the versions that the upgrade passes through.
@@ -64,12 +65,7 @@ function ReleaseNoteLinks({ plan }: { readonly plan: Plan }): React.JSX.Element 
     <span>
       {t`Release notes:`}
       {versions.map((version) => (
-        <a
-          key={version}
-          href={`https://github.com/loft-sh/vcluster/releases/tag/v${encodeURIComponent(version)}`}
-          target="_blank"
-          rel="noreferrer"
-        >
+        <a key={version} href={getExactReleaseNotesUrl(version)} target="_blank" rel="noreferrer">
           {version}
         </a>
       ))}
@@ -88,7 +84,8 @@ function listReleaseNoteVersions(plan: Plan): readonly string[] {
     // A chart that the user supplied has no release notes on GitHub.
     if (newCatalog.userChart) continue
     if (oldCatalog.chartVersion === newCatalog.chartVersion) continue
-    if (oldCatalog.minor !== newCatalog.minor) versions.add(`${newCatalog.minor}.0`)
+    const newMinor = getChartMinor(upgrade.to)
+    if (getChartMinor(upgrade.from) !== newMinor) versions.add(`${newMinor}.0`)
     versions.add(newCatalog.chartVersion)
   }
   return [...versions]

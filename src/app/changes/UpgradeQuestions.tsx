@@ -8,6 +8,7 @@ import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from './UpgradePane.module.css'
+import { toMinor } from '../../core/text/formats/minor.ts'
 
 // Questions that appear above an upgrade plan if the plan depends on a fact that the page does not know.
 
@@ -63,7 +64,7 @@ export function InstallVersionQuestion({
   const labelId = useId()
   function saveAnswer(answer: string): void {
     // "No" gives no exact version either, so the running version stands for the first install.
-    const firstInstallMinor = answer === 'yes' ? minorBefore033 : runningRelease.chart
+    const firstInstallMinor = answer === 'yes' ? minorBefore033 : toMinor(runningRelease.chart)
     dispatchEdit({ cluster: { previous: { ...runningRelease, created: firstInstallMinor } } })
   }
   return (

@@ -5,6 +5,8 @@ import {
   type EffectGroup,
   effectGroups,
   listChangedDefaults,
+  getChartMinor,
+  isUpgradeUnchecked,
 } from '../../core/cluster/changes/index.ts'
 import { findInstallerHeadline, type InstallerReport } from '../../repositories/fields/installer-report.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -89,7 +91,12 @@ function chooseHeadline(
   if (installerHeadline !== null && worstInstallerChange) {
     return { text: installerHeadline, tone: chooseInstallerTone(worstInstallerChange) }
   }
-  return { text: analysis.describeWorstEffect().title, tone: tonesByEffectGroup[worstGroup] }
+  const isUnchecked =
+    !hasProblemInSettings && isUpgradeUnchecked(analysis.runningRelease, analysis.newRelease)
+  return {
+    text: analysis.describeWorstEffect().title,
+    tone: isUnchecked ? 'warning' : tonesByEffectGroup[worstGroup],
+  }
 }
 
 function NoChanges(): React.JSX.Element {
@@ -126,7 +133,7 @@ function ChangedDefaults({ analysis }: { readonly analysis: ChangeAnalysis }): R
   })
   return (
     <Fold
-      title={messages.otherChangedDefaults(analysis.newRelease.catalog.minor)}
+      title={messages.otherChangedDefaults(getChartMinor(analysis.newRelease))}
       summary={changedDefaults.length}
       open={isOpen}
       onToggle={() => setOpen(!isOpen)}

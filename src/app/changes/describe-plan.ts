@@ -2,6 +2,8 @@ import {
   buildChangeRows,
   type ChangedValueRow,
   findSeriousConsequenceTitle,
+  isUpgradeUnchecked,
+  summariseEffect,
 } from '../../core/cluster/changes/index.ts'
 import { describePlanRestarts, type Plan } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
@@ -31,6 +33,8 @@ export function describePlan(plan: Plan, otherPlans: readonly Plan[] = []): stri
   const worstLoss = findSeriousConsequenceTitle(rows, effects)
   if (worstLoss !== null) sentences.push(`${worstLoss}.`)
   sentences.push(describePlanRestarts([plan, ...otherPlans]))
+  if (isUpgradeUnchecked(firstUpgrade.from, lastUpgrade.to))
+    sentences.push(summariseEffect('upgrade-not-checked'))
   return sentences.filter(Boolean).join(' ')
 }
 

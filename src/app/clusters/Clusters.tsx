@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { adviseVersion, isOnlyForNewClusters, chartMinorsNewestFirst } from '../../core/index.ts'
+import { adviseVersion, isOnlyForNewClusters, compareMinors } from '../../core/index.ts'
 import {
   formatFileCounts,
   computeFilesForReadyUpgrades,
@@ -20,6 +20,8 @@ import { messages } from './messages.ts'
 import { ClusterSources } from './ClusterSources.tsx'
 import { useClustersInFilesOrRunning } from './use-cluster-rows.ts'
 import { getTodayIsoDate } from '../base/text/dates.ts'
+import { toMinor } from '../../core/text/formats/minor.ts'
+import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
 
 // The page that lists the virtual clusters found in the user's files or on the host cluster. It shows what
 // blocks each upgrade, and the next safe step.
@@ -93,11 +95,16 @@ function formatHeading(
  * says so.
  */
 function VersionAdvice(): React.JSX.Element {
-  const { minor: recommendedMinor } = adviseVersion({ today: getTodayIsoDate() }, { isNewCluster: false })
-  const minorForNewClusters = chartMinorsNewestFirst.find(isOnlyForNewClusters)
+  const { minor: recommendedMinor, isRecommended } = adviseVersion(
+    { today: getTodayIsoDate() },
+    { isNewCluster: false },
+  )
+  const minorForNewClusters = listOfferedChartIds()
+    .map(toMinor)
+    .find((minor) => compareMinors(minor, recommendedMinor) > 0 && isOnlyForNewClusters(minor))
   return (
     <p className={styles['advice']}>
-      {formatRecommendedMinor(recommendedMinor)}{' '}
+      {isRecommended && formatRecommendedMinor(recommendedMinor)}{' '}
       {minorForNewClusters !== undefined && messages.onlyForNewClusters(minorForNewClusters)}
     </p>
   )

@@ -11,6 +11,7 @@ import { UsageError } from '../usage-error.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { stripVersionPrefix } from '../built-in-charts.ts'
 import { describeVersionsFromComments } from '../plan/header-comments.ts'
+import { getChartMinor } from '../../core/cluster/changes/index.ts'
 
 // The work behind `plan --from FILE --to FILE`, shared by the command, the library and the MCP server.
 //
@@ -116,9 +117,9 @@ async function findUpgradeStep(change: LoadedChange, version: string): Promise<U
   const { plan } = await planUpgrade(change)
   const stepTargets = [...plan.intermediateUpgrades.map((upgrade) => upgrade.to), plan.to]
   const minor = stripVersionPrefix(version).replace(patchVersionPattern, '$<minor>')
-  const stepTarget = stepTargets.find(({ catalog }) => catalog.minor === minor)
+  const stepTarget = stepTargets.find((target) => getChartMinor(target) === minor)
   if (!stepTarget) {
-    const availableMinors = stepTargets.map(({ catalog }) => catalog.minor).join(', ')
+    const availableMinors = stepTargets.map(getChartMinor).join(', ')
     throw new UsageError(`${minor} is not a version of this upgrade; available: ${availableMinors}`)
   }
   return { catalog: stepTarget.catalog, values: stepTarget.overrides }

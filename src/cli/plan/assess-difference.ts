@@ -6,6 +6,8 @@ import {
   namespacePrunedEffect,
   releaseReplacedEffect,
   buildChangeRows,
+  describeUncheckedVersions,
+  isUpgradeUnchecked,
 } from '../../core/cluster/changes/index.ts'
 import {
   addInstallerEffects,
@@ -21,6 +23,7 @@ import { renderChange, type RenderedChange, renderSingleRelease } from './render
 import { formatIdentityChange, adviseKeepingIdentity } from './replacement.ts'
 import { formatWarning } from './report.ts'
 import type { AffectedCluster } from './repositories-report.ts'
+import { describeMissingPackages } from './missing-packages.ts'
 
 // Works out what the change of a repository does to one of its virtual clusters, which may be replaced,
 // added, removed or changed.
@@ -115,6 +118,9 @@ function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCl
     ...createEmptyAssessment(difference),
     change: getUpdateKind(difference),
     mayHaveUnknownEffects: true,
+    uncheckedVersionNotes: describeMissingPackages(
+      [difference.before, difference.after].flatMap((side) => side?.importedRelease ?? []),
+    ),
     effects: listInstallerFieldEffects(difference.installerReport),
     title: installerTitle ?? 'Unknown: its chart version is not known here',
   }
@@ -150,6 +156,8 @@ function assessUpdate(
   return {
     ...createEmptyAssessment(difference),
     change: getUpdateKind(difference),
+    ...(isUpgradeUnchecked(oldRendering, newRendering) && { mayHaveUnknownEffects: true }),
+    uncheckedVersionNotes: describeUncheckedVersions(oldRendering, newRendering),
     effects: allEffects,
     changedValues: rows,
     notes,

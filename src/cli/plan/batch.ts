@@ -18,7 +18,7 @@ import {
 import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 import { answerJsonLines } from '../batch-lines.ts'
 import { toEffectJson } from './json.ts'
-import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../built-in-charts.ts'
+import { describeUnknownChart, stripVersionPrefix, loadChartVersion } from '../built-in-charts.ts'
 
 // `plan --batch`: each line of JSON describes one change, and is answered with its effects.
 
@@ -48,8 +48,8 @@ async function answerChange(request: ChangeRequest): Promise<object> {
   if (!runningValues.ok) return toErrorAnswer(`from.values: ${runningValues.message}`)
   if (!newValues.ok) return toErrorAnswer(`to.values: ${newValues.message}`)
 
-  const runningChart = await loadBuiltInChart(from.chart)
-  const newChart = await loadBuiltInChart(to.chart)
+  const runningChart = await loadChartVersion(from.chart)
+  const newChart = await loadChartVersion(to.chart)
   if (!newChart) return toErrorAnswer(describeUnknownChart(to.chart))
   if (!runningChart) return toErrorAnswer(describeUnknownChart(from.chart))
   if (isReleaseReplaced(request)) return { effects: [toEffectJson(releaseReplacedEffect)] }
@@ -57,10 +57,10 @@ async function answerChange(request: ChangeRequest): Promise<object> {
   // A version such as `v0.30.3` serves as the minor 0.30, because its patch number is ignored in comparisons.
   const firstInstalledMinor = from.created === null ? null : stripVersionPrefix(from.created)
   const runningRelease = {
-    ...renderWithCache(from.chart, runningChart, runningValues.values),
+    ...renderWithCache(runningChart, runningValues.values),
     firstInstalledMinor,
   }
-  const newRelease = renderWithCache(to.chart, newChart, newValues.values)
+  const newRelease = renderWithCache(newChart, newValues.values)
   // The effects depend on which settings the change makes invalid.
   const invalidPaths = findNewlyInvalidPaths(
     { release: runningRelease, chart: runningChart },
@@ -112,8 +112,8 @@ function toErrorAnswer(message: string): object {
 const releaseCache = new Map<string, RenderedRelease>()
 const maxCachedReleases = 64
 
-function renderWithCache(chartVersion: string, chart: LoadedChart, values: JsonObject): RenderedRelease {
-  const cacheKey = `${chartVersion} ${JSON.stringify(values)}`
+function renderWithCache(chart: LoadedChart, values: JsonObject): RenderedRelease {
+  const cacheKey = `${chart.catalog.minor} ${chart.catalog.chartVersion} ${JSON.stringify(values)}`
   const cachedRelease = releaseCache.get(cacheKey)
   if (cachedRelease) return cachedRelease
   // This renders with exactly the version that `chart` was loaded with.

@@ -32,6 +32,7 @@ import {
 } from './installer-change.ts'
 import { buildSaveValuesBlocks } from './save-files.ts'
 import { getInputName } from '../read-input.ts'
+import { describeHowToFetch } from '../built-in-charts.ts'
 
 // Plans one change for `plan --from FILE --to FILE`: it works out the effects and the steps. The input is a
 // `LoadedChange`, which has what was read from the files and the options:
@@ -134,6 +135,7 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedUpgrade>
     migrationMessages: requiredMigrations.map((migration) => migration.description),
     buildSaveFilesBlocks: buildSaveValuesBlocks,
     harmfulFileEffects,
+    describeHowToFetch,
   })
   return { plan, newRelease, requiredMigrations, installerReport }
 }

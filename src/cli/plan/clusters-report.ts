@@ -21,6 +21,7 @@ import { toClustersAssessmentJson } from './clusters-json.ts'
 import { mergeClusterSentences } from './cluster-sentences.ts'
 import type { planFormats } from './options.ts'
 import { describeRejection } from '../describe-rejection.ts'
+import { describeMissingPackages } from './missing-packages.ts'
 
 // The report of `plan FOLDER`: a table of all virtual clusters with their next safe upgrade, and sentences
 // below it. This file has the text and Markdown formats.
@@ -144,7 +145,7 @@ function describeCluster(cluster: AssessedCluster, format: PlanFormat): string[]
   // The table has the title of each blocker in both formats. Only the text format adds the full explanation.
   const shouldExplainBlockers = format === 'text'
   const sentences = shouldExplainBlockers ? cluster.blockers.map(({ text }) => text) : []
-  sentences.push(...cluster.laterUpgradeNotes)
+  sentences.push(...describeMissingPackages([cluster.importedRelease]), ...cluster.laterUpgradeNotes)
   if (cluster.versionFromHeader) {
     sentences.push(
       `${describeVersionFromHeader(cluster.versionFromHeader)} Set the running version with --from-chart.`,

@@ -1,4 +1,9 @@
-import type { ChangedValueRow, ChangeEffect } from '../../core/cluster/changes/index.ts'
+import {
+  type ChangedValueRow,
+  type ChangeEffect,
+  describeUncheckedVersions,
+  isUpgradeUnchecked,
+} from '../../core/cluster/changes/index.ts'
 import type { SupportStatus } from '../../core/index.ts'
 import type { PlanStep } from '../../core/operate/plan/plan.ts'
 import { addInstallerEffects, type InstallerReport } from '../../repositories/index.ts'
@@ -28,6 +33,7 @@ export interface PlanJson extends Omit<Api.Plan, 'ok'> {
 /** Converts the plan for a change that keeps the release's name and namespace. */
 export function toPlanJson(details: ChangeDetails): PlanJson {
   const { plan, versionsFromComments, installerReport } = details
+  const versionNotes = describeUncheckedVersions(details.from, details.to)
   const hasVersionsFromComments = Object.keys(versionsFromComments).length > 0
   return {
     name: details.name,
@@ -43,8 +49,11 @@ export function toPlanJson(details: ChangeDetails): PlanJson {
     // `toReplacementJson` instead.
     identity: [],
     warnings: details.warnings,
-    // `isUnknown` says that a change of the installer has an effect that we cannot predict.
-    isUnknown: installerReport.changes.some((fieldChange) => fieldChange.isUnknown),
+    // `isUnknown` says that a change of the installer or the version has an effect that we cannot predict.
+    isUnknown:
+      installerReport.changes.some((fieldChange) => fieldChange.isUnknown) ||
+      isUpgradeUnchecked(details.from, details.to),
+    ...(versionNotes.length > 0 && { versionNotChecked: versionNotes }),
     ...toInstallerReportJson(installerReport),
     effects: addInstallerEffects(details.effects, installerReport).map(toEffectJson),
     changes: details.rows.map(toChangedValueJson),

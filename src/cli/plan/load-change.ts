@@ -31,6 +31,7 @@ import {
   type VersionsFromComments,
   describeVersionsFromComments,
 } from './header-comments.ts'
+import { describeMissingPackages } from './missing-packages.ts'
 
 // Loads the two sides of `plan --from FILE --to FILE`. The running side is read from `--from`, and the new
 // side from `--to`. The steps are:
@@ -96,6 +97,14 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
   const sides = await readSides(io, options)
   if (!sides) return null
   const { runningSide, newSideAsWritten, newSideWithSetFlags } = sides
+
+  // Another chart must not stand in for the one that a file states, unless an option asks for that.
+  const missingPackages = describeMissingPackages([
+    ...(options.fromChart === undefined ? [runningSide] : []),
+    ...(typedOptions.chart === undefined ? [newSideWithSetFlags] : []),
+  ])
+  for (const sentence of missingPackages) io.err(`${sentence}\n`)
+  if (missingPackages.length > 0) return null
 
   // Legacy values are converted for the oldest chart with the current format. Otherwise, `--from-chart` may
   // give the running version.

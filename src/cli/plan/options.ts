@@ -1,4 +1,3 @@
-import { chartMinorsNewestFirst } from '../../core/index.ts'
 import { type ReadingIo, type OptionsWithInlineFiles } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import {
@@ -10,9 +9,11 @@ import {
   defineOutputOption,
   describeUnknownFormat,
   batchOption,
+  chartsOption,
 } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
 import { describeUnknownChart, stripVersionPrefix, warnIfVersionUnverified } from '../built-in-charts.ts'
+import { resolveVersion } from '../../core/chart/releases/resolve-version.ts'
 
 // Declares the options of the command `plan`, which plans a change of a running virtual cluster, and checks
 // the options that name chart versions.
@@ -44,6 +45,7 @@ export const planOptions = {
     help: 'desired chart version',
     defaultDescription: 'from its file, else the current one',
   },
+  charts: chartsOption,
   created: { type: 'string', argument: 'VERSION', help: 'chart version of the first installation, if known' },
   kubeVersion: {
     ...hostOptions.kubeVersion,
@@ -106,11 +108,11 @@ export async function normaliseChartOptions<Options extends PlanChangeOptions>(
 }
 
 /** Matches `0.36`, `0.36.1` or `v0.36.1`. */
-const chartVersionPattern = /^v?(?<minor>\d+\.\d+)(?:\.\d+.*)?$/
+const chartVersionPattern = /^v?\d+\.\d+(?:\.\d+.*)?$/
 
-/** @throws UsageError if the minor version of the chart is not supported */
+/** @throws UsageError if the chart is neither built in nor a package of `--charts` */
 export function assertChartVersionSupported(chart: string | undefined): void {
   if (chart === undefined) return
-  const minor = chart.replace(chartVersionPattern, '$<minor>')
-  if (!chartMinorsNewestFirst.includes(minor)) throw new UsageError(describeUnknownChart(chart))
+  if (!chartVersionPattern.test(chart) || resolveVersion(chart).kind === 'unknown')
+    throw new UsageError(describeUnknownChart(chart))
 }

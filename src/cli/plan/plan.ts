@@ -38,6 +38,9 @@ Another release name or namespace, or another HelmRelease or Application, is a r
 
 If another field of the installer changes and is not checked, the effect is unknown. Unchanged ones are listed under "Not checked".
 
+A version that is newer than the built-in ones needs its package in --charts. Only the effects that follow from its manifests are
+known, so such an upgrade exits with 1.
+
 With files, folders or zip files instead of --from and --to, it lists all virtual clusters in them: chart version, support,
 blockers and the next safe upgrade. --from-chart is then the version of those whose files have none. A folder is evaluated as
 Flux, Argo CD, Kustomize and Helm do. With two folders for --from and --to, it lists the virtual clusters that differ.
@@ -99,7 +102,7 @@ async function printNextUpgrades(
   io: Io,
 ): Promise<ExitCode> {
   const options = await normaliseChartOptions(io, rawOptions)
-  const unexpectedKey = findUnexpectedOption(options, ['fromChart', 'cluster', 'output'])
+  const unexpectedKey = findUnexpectedOption(options, ['fromChart', 'charts', 'cluster', 'output'])
   if (unexpectedKey !== undefined) {
     throw new UsageError(
       `${toFlag(unexpectedKey)} is about one change: use --from and --to, without other files`,
@@ -151,7 +154,7 @@ async function printFolderComparison(
   io: Io,
 ): Promise<ExitCode> {
   const options = await normaliseChartOptions(io, rawOptions)
-  const unexpectedKey = findUnexpectedOption(options, ['from', 'to', 'output', 'chart'])
+  const unexpectedKey = findUnexpectedOption(options, ['from', 'to', 'output', 'chart', 'charts'])
   if (unexpectedKey !== undefined) {
     throw new UsageError(
       `${toFlag(unexpectedKey)} is about one virtual cluster: use --from and --to with files`,

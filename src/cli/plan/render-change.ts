@@ -6,7 +6,7 @@ import {
   type PlanReportWarning,
   renderReleaseWithExactChart,
 } from '../../core/operate/plan/plan.ts'
-import { loadBuiltInChart } from '../built-in-charts.ts'
+import { loadChartVersion } from '../built-in-charts.ts'
 import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 
 // Renders a release before and after a change, and finds the errors and warnings that the change adds.
@@ -34,8 +34,8 @@ export async function renderChange(
   // A release without a version takes the version of the other release. The last resort is `targetMinor`: for
   // a release without a version, the import has chosen that minor because it fits the values.
   const assumedVersion = fallbackChartVersion ?? oldRelease.targetMinor
-  const oldChart = await loadBuiltInChart(oldVersion ?? newVersion ?? assumedVersion)
-  const newChart = await loadBuiltInChart(newVersion ?? oldVersion ?? assumedVersion)
+  const oldChart = await loadChartVersion(oldVersion ?? newVersion ?? assumedVersion)
+  const newChart = await loadChartVersion(newVersion ?? oldVersion ?? assumedVersion)
   if (!oldChart || !newChart) return null
 
   const config = {
@@ -65,8 +65,12 @@ function hasOnlyWrapperVersion({ wrapperKey, exactChartVersion, declaredChart }:
 }
 
 /** Returns the exact version that a release states. For a range such as `0.36.*`, it returns the minor. */
-function getChartVersion({ exactChartVersion, declaredChart }: ImportedRelease): string | undefined {
-  return exactChartVersion ?? declaredChart?.minor
+function getChartVersion({
+  exactChartVersion,
+  declaredChart,
+  missingChartVersion,
+}: ImportedRelease): string | undefined {
+  return exactChartVersion ?? declaredChart?.minor ?? missingChartVersion
 }
 
 /**

@@ -2,6 +2,8 @@ import {
   effectGroups,
   formatEffectGroupTitle,
   type ChangedValueRow,
+  getChartMinor,
+  describeUncheckedVersions,
 } from '../../core/cluster/changes/index.ts'
 import { formatPath, isOnlyForNewClusters } from '../../core/index.ts'
 import type { PlanReportWarning, PlanStep } from '../../core/operate/plan/plan.ts'
@@ -50,6 +52,7 @@ function formatPlanText(change: ChangeDetails): string {
     ...describeAssumptions(change).map((assumption) => [assumption]),
     formatInstallerChanges(change),
     ...effectGroups.map((group) => formatEffectGroup(group, change)),
+    formatUncheckedVersions(change),
     formatUncheckedFields(change),
     ...change.warnings.map((warning) => [toPrintableLine(formatWarning(warning))]),
     ...listVersionRemarks(change).map((remark) => [remark]),
@@ -105,8 +108,8 @@ const hostVersionQuestion =
 /** Asks for the Kubernetes version if it matters, and says how well the new chart version is supported. */
 function listVersionRemarks(change: ChangeDetails): readonly string[] {
   const { from: runningRelease, to: newRelease } = change
-  const runningMinor = runningRelease.catalog.minor
-  const newMinor = newRelease.catalog.minor
+  const runningMinor = getChartMinor(runningRelease)
+  const newMinor = getChartMinor(newRelease)
   const remarks: string[] = []
   if (change.plan.dependsOnHostVersion) remarks.push(hostVersionQuestion)
   if (change.newChartSupport) remarks.push(describeVersionSupport(newMinor, change.newChartSupport))
@@ -145,6 +148,11 @@ function formatChangedValue(row: ChangedValueRow): readonly string[] {
   const subject = row.path ? formatPath(row.path) : 'vCluster'
   const explanations = [row.explanation, ...row.furtherExplanations].filter((text) => text !== '')
   return [formatItem(`${subject}: ${row.before} -> ${row.after}`), ...explanations.map(formatItemDetail)]
+}
+
+function formatUncheckedVersions({ from, to }: ChangeDetails): Paragraph {
+  const lines = describeUncheckedVersions(from, to)
+  return lines.length === 0 ? [] : [getUncheckedFieldsTitle(), ...lines.map(formatItem)]
 }
 
 function formatUncheckedFields({ installerReport }: ChangeDetails): Paragraph {

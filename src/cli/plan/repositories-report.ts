@@ -31,6 +31,8 @@ export interface AffectedCluster extends ClusterDifference {
   readonly changedValues: readonly ChangedValueRow[]
   /** Sentences about the whole virtual cluster. */
   readonly notes: readonly string[]
+  /** The lines for "Not checked" if its chart is newer than our rules. */
+  readonly uncheckedVersionNotes?: readonly string[]
   /** The worst effect in a few words. */
   readonly title: string
 }
@@ -181,9 +183,12 @@ function describeInstallerChanges(clusters: readonly AffectedCluster[]): readonl
 
 function describeUncheckedFields(clusters: readonly AffectedCluster[]): readonly string[] {
   return mergeClusterSentences(
-    clusters.map(({ label, installerReport }) => ({
+    clusters.map(({ label, installerReport, uncheckedVersionNotes = [] }) => ({
       label,
-      texts: installerReport.uncheckedFields.map(omitApplicationName).map(describeUncheckedField),
+      texts: [
+        ...uncheckedVersionNotes,
+        ...installerReport.uncheckedFields.map(omitApplicationName).map(describeUncheckedField),
+      ],
     })),
   )
 }
@@ -235,7 +240,13 @@ function toGapJson({ file, line, message }: Gap): object {
 }
 
 function toClusterJson(cluster: AffectedCluster): object {
-  const { latestSnapshot, changedEncryptedNames, identityChanges, notes } = cluster
+  const {
+    latestSnapshot,
+    changedEncryptedNames,
+    identityChanges,
+    notes,
+    uncheckedVersionNotes = [],
+  } = cluster
   return {
     name: latestSnapshot.name,
     label: cluster.label,
@@ -252,6 +263,7 @@ function toClusterJson(cluster: AffectedCluster): object {
     ...(changedEncryptedNames.length > 0 && { missing: changedEncryptedNames }),
     ...(identityChanges.length > 0 && { identity: identityChanges }),
     ...(notes.length > 0 && { notes }),
+    ...(uncheckedVersionNotes.length > 0 && { versionNotChecked: uncheckedVersionNotes }),
     ...toInstallerReportJson(cluster.installerReport),
   }
 }

@@ -1,4 +1,5 @@
 import type { PlanFile, PlanStep } from '../../core/operate/plan/plan.ts'
+import { getChartMinor } from '../../core/cluster/changes/index.ts'
 
 /**
  * Builds the content of the plan step that saves a values file for each intermediate chart version. We do not
@@ -21,5 +22,5 @@ export function buildSaveValuesBlocks(files: readonly PlanFile[]): PlanStep['blo
 function formatCommandEnding({ name: fileName, state: release, isWholeInstallerFile }: PlanFile): string {
   // `--values` prints the user's whole file, such as a HelmRelease, and `--only-values` a plain values file.
   const option = isWholeInstallerFile ? '--values' : '--only-values'
-  return `${option}=${release.catalog.minor} > ${fileName}`
+  return `${option}=${getChartMinor(release)} > ${fileName}`
 }

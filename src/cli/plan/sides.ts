@@ -12,7 +12,7 @@ import { addDependencyVersions } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
 import type { PlanChangeOptions } from './options.ts'
 import { readPathOrText } from '../read-input.ts'
-import { loadBuiltInChartOrThrow } from '../built-in-charts.ts'
+import { loadChartVersionOrThrow } from '../built-in-charts.ts'
 import { printRemarksAndGetRelease } from '../print-remarks.ts'
 
 // A change has two sides: the running side (`--from`) and the new side (`--to`). This file reads each side,
@@ -134,8 +134,8 @@ export async function loadSideCharts(
   const runningVersion =
     statedRunningVersion ?? statedNewVersion ?? pickOlderMinor(runningSide.targetMinor, newSide.targetMinor)
   const newVersion = statedNewVersion ?? statedRunningVersion ?? newSide.targetMinor
-  const runningChart = await loadBuiltInChartOrThrow(runningVersion)
-  const newChart = await loadBuiltInChartOrThrow(newVersion)
+  const runningChart = await loadChartVersionOrThrow(runningVersion)
+  const newChart = await loadChartVersionOrThrow(newVersion)
 
   // A bare minor such as "0.36" loads the patch release that we have built in. If a later patch release is
   // running, keep the running chart instead of downgrading.

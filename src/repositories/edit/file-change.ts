@@ -10,6 +10,8 @@ import { buildRelativeInput } from './relative-plan-input.ts'
 import { applyChangesToRelative, type ClusterWithRelease, listClusterAndRelatives } from './relatives.ts'
 import { listClustersInFiles } from './write-back.ts'
 import { writeUpgrades, type WrittenUpgrades } from './write-upgrades.ts'
+import { getChartMinor } from '../../core/cluster/changes/index.ts'
+import { toMinor } from '../../core/text/formats/minor.ts'
 
 export { findRunningClusterInFiles, findFilesToEdit } from './find-source.ts'
 
@@ -82,11 +84,13 @@ function findReasonAgainstChangingAll(
   relatives: readonly ImportedCluster[],
   { runningRelease, newRelease }: PlanInput,
 ): string | null {
-  const relativeMinors = relatives.map(({ importedRelease }) => importedRelease.declaredChart?.minor)
-  if (relativeMinors.includes(undefined)) return t`The files do not have the version of each one.`
+  const relativeMinors = relatives.map(({ importedRelease }) =>
+    toMinor(importedRelease.declaredChart?.minor ?? ''),
+  )
+  if (relativeMinors.includes('')) return t`The files do not have the version of each one.`
 
   const changesVersion = runningRelease.catalog.chartVersion !== newRelease.catalog.chartVersion
-  if (changesVersion && relativeMinors.some((minor) => minor !== runningRelease.catalog.minor))
+  if (changesVersion && relativeMinors.some((minor) => minor !== getChartMinor(runningRelease)))
     return t`They run different versions, so each needs its own upgrade.`
   return null
 }

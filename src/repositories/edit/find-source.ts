@@ -14,6 +14,7 @@ import { toYaml } from '../../core/text/go/to-yaml.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { listClustersInFiles } from './write-back.ts'
+import { toMinor } from '../../core/text/formats/minor.ts'
 
 // Finds the files that define the virtual cluster of the form, so that a change can be written back to them.
 // We take the release that the user imported (`config.cluster.previous`) to be the running one.
@@ -141,10 +142,10 @@ function matchesInstaller(importedRelease: ImportedRelease, config: Config): boo
 function matchesChartVersion(importedRelease: ImportedRelease, runningRelease: RunningRelease): boolean {
   // A version that is only in the header comment of a file may be outdated.
   const { exactChartVersion, declaredChart } = dropHeaderVersion(importedRelease)
-  const runningMinor = runningRelease.chart
+  const runningMinor = toMinor(runningRelease.chart)
   return (
     isEqualIfKnown(exactChartVersion, runningRelease.version) &&
-    isEqualIfKnown(declaredChart?.minor, runningMinor)
+    isEqualIfKnown(declaredChart && toMinor(declaredChart.minor), runningMinor)
   )
 }
 

@@ -3,6 +3,7 @@ import { computeEffectiveValues, isSameJson, type JsonObject } from '../../core/
 import { type ImportedCluster, listClusterFiles } from '../upgrades/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { listUneditedClustersWithoutInstaller } from './file-sharing.ts'
+import { toMinor } from '../../core/text/formats/minor.ts'
 
 // Verifies edits to a repository by comparing its virtual clusters before and after them. A virtual cluster
 // with an edit task must end up with the values and chart version of that task. Every other virtual cluster
@@ -55,12 +56,7 @@ export function isAtChartVersion(
   version: string,
 ): boolean {
   if (exactChartVersion !== null) return exactChartVersion === version
-  return declaredChart?.minor === toMinorVersion(version)
-}
-
-/** Returns `0.35` for `0.35.1`. */
-export function toMinorVersion(version: string): string {
-  return version.split('.', 2).join('.')
+  return declaredChart !== null && toMinor(declaredChart.minor) === toMinor(version)
 }
 
 /**

@@ -22,12 +22,8 @@ import {
 } from './draft-edits.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { analyseFileSharing, type FileSharing, listUneditedClustersWithoutInstaller } from './file-sharing.ts'
-import {
-  findTasksBehindWrongResults,
-  isAtChartVersion,
-  listWrongClusters,
-  toMinorVersion,
-} from './verify-edits.ts'
+import { findTasksBehindWrongResults, isAtChartVersion, listWrongClusters } from './verify-edits.ts'
+import { resolveVersion } from '../../core/chart/releases/resolve-version.ts'
 
 // Computes the texts of the user's files with new values and chart versions. Choosing the right file for a
 // setting is a guess, so each attempt is verified by evaluating the edited files again.
@@ -180,7 +176,9 @@ export async function createEditTasks(
     const { importedRelease } = cluster
     const keepsVersion = requestedVersion === undefined || isAtChartVersion(importedRelease, requestedVersion)
     const newChartVersion = keepsVersion ? null : requestedVersion
-    const chartMinor = requestedVersion ? toMinorVersion(requestedVersion) : importedRelease.targetMinor
+    const chartMinor = requestedVersion
+      ? (resolveVersion(requestedVersion).id ?? '')
+      : importedRelease.targetMinor
     const newChartDefaults = (await loadCatalog(chartMinor))?.defaults ?? {}
     const changes = diffValues(importedRelease.values, desiredValues)
     if (changes.length > 0 || newChartVersion !== null)

@@ -1,7 +1,7 @@
 import type { RunningClusterHealth } from '../../core/cluster/host/running-outcomes.ts'
 import type { InstallerId } from '../../core/index.ts'
 import { defaultConfig } from '../../core/config.ts'
-import { adviseVersion, type SupportStatus, getSupportStatus } from '../../core/chart/facts/support.ts'
+import { type SupportStatus, getSupportStatus } from '../../core/chart/facts/support.ts'
 import type { ChartRenderEncoders } from '../../core/text/go/encodings.ts'
 import { compareVersions, parseVersion } from '../../core/text/go/semver.ts'
 import type { RunningVirtualCluster } from '../../core/cluster/host/host-facts.ts'
@@ -28,6 +28,8 @@ import { importClustersInBatches, type ImportBatch } from './import-clusters.ts'
 import { compareInstallers } from '../fields/compare-installers.ts'
 import { findInstallerInRepository } from '../fields/find-definition.ts'
 import { emptyInstallerReport, type InstallerReport } from '../fields/installer-report.ts'
+import { toMinor } from '../../core/text/formats/minor.ts'
+import { findLastUpgradeMinor } from './upgrade-targets.ts'
 
 // Assesses the virtual clusters of a repository for the upgrade table. For each one, it finds the next safe
 // upgrade, and the blockers that must be resolved before it.
@@ -279,7 +281,7 @@ function decideVersion(
 /** Returns the minor version of vCluster that the files state, or null. */
 function findMinorInFiles(importedRelease: ImportedRelease): string | null {
   // The files state a version whose chart is built into this program, such as `0.35.3` or `0.35.*`.
-  if (importedRelease.declaredChart) return importedRelease.declaredChart.minor
+  if (importedRelease.declaredChart) return toMinor(importedRelease.declaredChart.minor)
   // The files may state a range such as `0.19.*`, whose chart is not built into this program.
   return importedRelease.unsupportedMinor ?? null
 }
@@ -320,7 +322,6 @@ async function assessUpgrade(
   // `version` is either exact (`0.35.3`), or it repeats the minor version (`0.35`).
   const exactChartVersion = version === chartMinor ? null : version
   const supportContext = buildSupportContext(importedRelease, options)
-  const advisedMinor = adviseVersion(supportContext, { isNewCluster: false }).minor
   return findUpgradeOutlook(
     {
       importedRelease: { ...importedRelease, exactChartVersion },
@@ -328,7 +329,7 @@ async function assessUpgrade(
       knownInstallerDetails: deriveInstallerDetailsFromFiles({ file, tracedCluster, importedRelease }),
       nameAndNamespace: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
     },
-    advisedMinor,
+    findLastUpgradeMinor(supportContext),
     options.fastEncodings,
   )
 }

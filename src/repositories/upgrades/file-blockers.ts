@@ -3,7 +3,7 @@ import { t } from '../../i18n/index.ts'
 import { describeInstallerChange, type InstallerChange } from '../fields/installer-report.ts'
 import type { NamedFile } from './identify.ts'
 import type { TracedClusterWithFiles } from './imported-cluster.ts'
-import type { Blocker } from './next-step.ts'
+import type { Blocker } from './plan-blockers.ts'
 
 // A "blocker" is something that must be resolved before the next upgrade of a virtual cluster. This file
 // describes the blockers that come from the cluster's files: its chart version, its sources of values, and
@@ -22,7 +22,11 @@ export function createNoUpgradePlanBlocker(
   // The import converts values from before chart 0.20, and then records their distribution, such as k3s.
   const hasLegacyValues = importedRelease.convertedFromDistro !== null
   if (hasLegacyValues) return createLegacyValuesBlocker()
-  const statedVersion = importedRelease.exactChartVersion ?? importedRelease.unsupportedMinor ?? null
+  const statedVersion =
+    importedRelease.exactChartVersion ??
+    importedRelease.unsupportedMinor ??
+    importedRelease.missingChartVersion ??
+    null
   if (statedVersion !== null) return createUnsupportedVersionBlocker(statedVersion)
   return createMissingVersionBlocker(versionScript, tracedCluster)
 }
@@ -35,7 +39,7 @@ function createLegacyValuesBlocker(): Blocker {
   }
 }
 
-function createUnsupportedVersionBlocker(version: string): Blocker {
+export function createUnsupportedVersionBlocker(version: string): Blocker {
   return { title: t`Unknown version`, text: t`Chart ${version} is not known here.`, needsDecision: true }
 }
 

@@ -19,6 +19,8 @@ import {
 } from '../evaluate/index.ts'
 import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import type { NamedFile } from './identify.ts'
+import { toMinor } from '../../core/text/formats/minor.ts'
+import { isNewerThanRules, listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
 
 // Converts a traced cluster (a virtual cluster of a repository, whose values know their file and line) to the
 // same form as the import of a single file. All later code then works with clusters from either source.
@@ -101,7 +103,8 @@ function findNewestMinorInRange(range: string): string | null {
   const isInRange = (minor: string): boolean =>
     patchesToTry.some((patch) => satisfiesVersionRange(range, parseVersion(`${minor}.${patch}`)))
   try {
-    return chartMinorsNewestStableFirst.find(isInRange) ?? null
+    const newerMinors = listOfferedChartIds().map(toMinor).filter(isNewerThanRules)
+    return [...newerMinors, ...chartMinorsNewestStableFirst].find(isInRange) ?? null
   } catch (error) {
     const isInvalidRange = error instanceof HelmError
     if (isInvalidRange) return null

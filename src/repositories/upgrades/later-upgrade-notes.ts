@@ -1,6 +1,6 @@
 import { buildKubernetesVersionEdit, type RenderedRelease } from '../../core/cluster/changes/index.ts'
 import type { LoadedChart } from '../../core/derive.ts'
-import { isMinorAtLeast, parseMinorNumber } from '../../core/text/formats/minor.ts'
+import { isMinorAtLeast, parseMinorNumber, toMinor } from '../../core/text/formats/minor.ts'
 import type { JsonObject, Path } from '../../core/text/json.ts'
 import { getAtPath } from '../../core/text/values/tree.ts'
 import { t } from '../../i18n/index.ts'
@@ -58,7 +58,7 @@ function listPinnedKubernetesNotes(
   const defaultKubeMinor = readKubeMinor(catalog.defaults, k8sTagPath)
   if (!pinnedKubeMinor || !defaultKubeMinor || pinnedKubeMinor >= defaultKubeMinor) return []
   return [
-    t`The values keep Kubernetes at 1.${pinnedKubeMinor}, but chart ${catalog.minor} comes with 1.${defaultKubeMinor}. Upgrade it one minor version at a time.`,
+    t`The values keep Kubernetes at 1.${pinnedKubeMinor}, but chart ${toMinor(catalog.minor)} comes with 1.${defaultKubeMinor}. Upgrade it one minor version at a time.`,
   ]
 }
 

@@ -3,6 +3,7 @@ import {
   type ChangedValueRow,
   formatEffectGroupTitle,
   buildChangeRows,
+  describeUncheckedVersions,
 } from '../../core/cluster/changes/index.ts'
 import {
   escapeMarkdownText,
@@ -129,12 +130,11 @@ function formatSummary(change: PlannedChange, notes: readonly string[]): string 
   const omittedCount = rows.length - maxTableRows
   if (omittedCount > 0) paragraphs.push(t`${omittedCount} more settings change.`)
   paragraphs.push(...notes)
-  if (installerReport.uncheckedFields.length > 0) {
-    paragraphs.push(
-      `#### ${getUncheckedFieldsTitle()}`,
-      formatList(installerReport.uncheckedFields.map(describeUncheckedField)),
-    )
-  }
+  const unchecked = [
+    ...describeUncheckedVersions(from, to),
+    ...installerReport.uncheckedFields.map(describeUncheckedField),
+  ]
+  if (unchecked.length > 0) paragraphs.push(`#### ${getUncheckedFieldsTitle()}`, formatList(unchecked))
   return `${paragraphs.join('\n\n')}\n`
 }
 

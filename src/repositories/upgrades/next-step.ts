@@ -1,7 +1,7 @@
 import { getLatestPatchVersion } from '../../core/chart/catalog/later-patches.ts'
 import { t } from '../../i18n/index.ts'
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
-import { getCatalogOfExactVersion, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { getLatestPatchCatalog } from '../../core/chart/catalog/catalog.ts'
 import {
   migrateOlderOverrides,
   isEtcdTooOld,
@@ -11,23 +11,25 @@ import {
 } from '../../core/cluster/changes/index.ts'
 import { type InstallerDetails, type Config, defaultConfig } from '../../core/config.ts'
 import { renderReleaseForComparison, type LoadedChart } from '../../core/derive.ts'
-import { compareMinors, isMinorAtLeast } from '../../core/text/formats/minor.ts'
+import { compareMinors, isMinorAtLeast, toMinor, getNextMinor } from '../../core/text/formats/minor.ts'
 import type { ChartRenderEncoders } from '../../core/text/go/encodings.ts'
 import { compareVersions, parseVersion } from '../../core/text/go/semver.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
-import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { type Plan, buildPlan } from '../../core/operate/plan/plan.ts'
 import { resolveInstaller } from '../../core/cluster/assumptions/assume.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
-import { memoize } from '../evaluate/memoize.ts'
 import { firstMinorWithoutK3s, listLaterUpgradeNotes, usesDistro } from './later-upgrade-notes.ts'
 import {
   type Blocker,
   listCorrectionBlockers,
   listErrorBlockers,
   listIntermediateVersionBlockers,
+  listUncheckedUpgradeBlockers,
 } from './plan-blockers.ts'
+import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
+import { findLaterListedPatch, loadChartOfVersion } from './upgrade-targets.ts'
+import { createUnsupportedVersionBlocker } from './file-blockers.ts'
 
 // Finds the next safe upgrade of one virtual cluster, for the upgrade table. It renders the running release,
 // chooses the chart to upgrade to, migrates the values to that chart, and lists what blocks the upgrade.
@@ -81,8 +83,6 @@ interface ReleaseToUpgrade {
   readonly nameAndNamespace: Config['release']
 }
 
-const loadChart = memoize(loadChartOfMinor)
-
 interface UpgradeContext extends ReleaseToUpgrade {
   /** The chart that the wizard bundles for the running minor version, such as 0.36.1. */
   readonly bundledChart: LoadedChart
@@ -110,7 +110,7 @@ interface Migration {
 
 /**
  * Finds the next safe upgrade towards the latest version: one minor version, the conversion from k3s that
- * must come before 0.33, or a patch release. The outlook is empty if we do not have the running chart.
+ * must come before 0.33, or a patch release. If we lack a chart for that, a blocker says so.
  */
 export async function findUpgradeOutlook(
   releaseToUpgrade: ReleaseToUpgrade,
@@ -119,9 +119,9 @@ export async function findUpgradeOutlook(
 ): Promise<UpgradeOutlook> {
   const { importedRelease, chartMinor, nameAndNamespace } = releaseToUpgrade
   const { exactChartVersion, values } = importedRelease
-  const bundledChart = await loadChart(chartMinor)
-  if (!bundledChart) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: [] }
-  const installedChart = selectPatchVersion(bundledChart, exactChartVersion ?? undefined)
+  const installedChart = await loadChartOfVersion(exactChartVersion ?? chartMinor)
+  if (!installedChart) return buildOutlookWithoutChart(exactChartVersion ?? chartMinor)
+  const bundledChart = { ...installedChart, catalog: getLatestPatchCatalog(installedChart.catalog) }
   const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => {
     const config: Config = {
       ...defaultConfig,
@@ -150,27 +150,26 @@ export async function findUpgradeOutlook(
     render,
     runningRelease,
   }
-  const newerMinorsNewestFirst = chartMinorsNewestFirst.filter(
-    (minor) => compareMinors(minor, chartMinor) > 0 && compareMinors(minor, latestMinor) <= 0,
-  )
+  const newerMinorsNewestFirst = listOfferedChartIds()
+    .map(toMinor)
+    .filter((minor) => compareMinors(minor, chartMinor) > 0 && compareMinors(minor, latestMinor) <= 0)
+  const nextMinor = getNextMinor(chartMinor)
+  if (newerMinorsNewestFirst.length > 0 && !(await loadChartOfVersion(nextMinor)))
+    return buildOutlookWithoutChart(nextMinor)
   const upgrade = await chooseUpgrade(context, newerMinorsNewestFirst)
   const laterUpgradeNotes = listLaterUpgradeNotes({
     runningRelease,
     runningMinor: chartMinor,
     newerMinors: newerMinorsNewestFirst,
-    latestChart: (await loadChart(newerMinorsNewestFirst[0] ?? chartMinor)) ?? bundledChart,
+    latestChart: (await loadChartOfVersion(newerMinorsNewestFirst[0] ?? chartMinor)) ?? bundledChart,
     isK3sConvertedNext: upgrade?.kind === 'convert',
   })
   if (!upgrade) return { blockers: [], nextUpgrade: null, laterUpgradeNotes }
   return { ...planUpgrade(context, upgrade), laterUpgradeNotes }
 }
 
-/**
- * Returns the chart of a patch release such as `0.36.0`. Without a version, it returns the bundled patch
- * release.
- */
-function selectPatchVersion(chart: LoadedChart, version: string | undefined): LoadedChart {
-  return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, version) }
+function buildOutlookWithoutChart(version: string): UpgradeOutlook {
+  return { blockers: [createUnsupportedVersionBlocker(version)], nextUpgrade: null, laterUpgradeNotes: [] }
 }
 
 /** Chooses the next upgrade. Returns null if there is no newer version, or if its chart cannot be loaded. */
@@ -182,7 +181,7 @@ async function chooseUpgrade(
   const nextMinor = newerMinorsNewestFirst.at(-1)
   if (nextMinor === undefined) return findPatchUpgrade(context, newerMinorCount)
 
-  const nextChart = await loadChart(nextMinor)
+  const nextChart = await loadChartOfVersion(nextMinor)
   const nextMinorRemovesK3s =
     !isMinorAtLeast(context.chartMinor, firstMinorWithoutK3s) &&
     isMinorAtLeast(nextMinor, firstMinorWithoutK3s)
@@ -199,12 +198,15 @@ async function chooseUpgrade(
  * Returns the upgrade to the latest known patch release of the running minor version, or null if that is not
  * newer.
  */
-function findPatchUpgrade(
+async function findPatchUpgrade(
   { bundledChart, runningRelease }: UpgradeContext,
   laterUpgradeCount: number,
-): ChosenUpgrade | null {
-  const chart = selectPatchVersion(bundledChart, getLatestPatchVersion(bundledChart.catalog))
-  return hasNewerChartVersion(chart, runningRelease) ? { kind: 'patch', chart, laterUpgradeCount } : null
+): Promise<ChosenUpgrade | null> {
+  const knownVersion = getLatestPatchVersion(bundledChart.catalog)
+  const chart = await loadChartOfVersion(findLaterListedPatch(knownVersion)?.version ?? knownVersion)
+  return chart && hasNewerChartVersion(chart, runningRelease)
+    ? { kind: 'patch', chart, laterUpgradeCount }
+    : null
 }
 
 /**
@@ -250,7 +252,12 @@ function planUpgrade(
 
   const valueChangeBlockers = [...migration.blockers, ...correctionBlockers]
   return {
-    blockers: [...valueChangeBlockers, ...listIntermediateVersionBlockers(plan), ...errorBlockers],
+    blockers: [
+      ...valueChangeBlockers,
+      ...listIntermediateVersionBlockers(plan),
+      ...errorBlockers,
+      ...listUncheckedUpgradeBlockers(runningRelease, newRelease),
+    ],
     nextUpgrade: {
       kind,
       version: chart.catalog.chartVersion,
@@ -290,18 +297,14 @@ function migrateToChart(runningValues: JsonObject, { catalog }: LoadedChart): Mi
     })),
     ...droppedPaths.map((path) => ({
       title: t`Removed setting`,
-      text: t`Removes ${formatPath(path)}, which chart ${catalog.minor} rejects.`,
+      text: t`Removes ${formatPath(path)}, which chart ${toMinor(catalog.minor)} rejects.`,
       needsDecision: true,
     })),
   ]
   return { values, blockers }
 }
 
-function buildUpgradePlan(
-  context: UpgradeContext,
-  { kind, chart }: ChosenUpgrade,
-  newValues: JsonObject,
-): Plan {
+function buildUpgradePlan(context: UpgradeContext, { chart }: ChosenUpgrade, newValues: JsonObject): Plan {
   const {
     importedRelease,
     chartMinor,
@@ -323,8 +326,9 @@ function buildUpgradePlan(
     config: { ...defaultConfig, release: nameAndNamespace, chart: chart.catalog.minor },
     runningRelease,
     newRelease: context.render(chart, newValues),
-    // If the minor version changes, the plan needs the chart of the running minor version too.
-    chart: kind === 'minor' ? { ...chart, runningChart: bundledChart } : chart,
+    // Unless one built-in chart renders both versions, the plan needs the running chart too.
+    chart:
+      chart.catalog.minor === bundledChart.catalog.minor ? chart : { ...chart, runningChart: bundledChart },
     fastEncodings,
     installer: { ...assumedInstaller, ...knownInstallerDetails },
   })

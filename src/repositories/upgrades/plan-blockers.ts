@@ -3,8 +3,11 @@ import {
   listChangeEffects,
   summariseEffect,
   type RenderedRelease,
+  describeUncheckedVersions,
+  isUpgradeUnchecked,
 } from '../../core/cluster/changes/index.ts'
 import type { Plan, PlanStep } from '../../core/operate/plan/plan.ts'
+import { t } from '../../i18n/index.ts'
 
 // Reads from the plan of an upgrade what stands in the way of that upgrade. A plan is written for people: it
 // has steps, and each step has a title and blocks such as texts and lists. The blockers quote these texts, so
@@ -58,6 +61,14 @@ export function listErrorBlockers(plan: Plan, runningRelease: RenderedRelease): 
   const effects = areNewValuesRejected ? listChangeEffects(runningRelease, plan.to) : plan.effects
   const errorEffects = effects.filter(({ severity }) => severity === 'error')
   return [...errorEffects.map(createEffectBlocker), ...listRunningErrorBlockers(plan)]
+}
+
+/** An upgrade that our rules do not cover is never a safe step. */
+export function listUncheckedUpgradeBlockers(from: RenderedRelease, to: RenderedRelease): readonly Blocker[] {
+  if (!isUpgradeUnchecked(from, to)) return []
+  return [
+    { title: t`Not fully checked`, text: describeUncheckedVersions(from, to).join(' '), needsDecision: true },
+  ]
 }
 
 function createEffectBlocker({ name }: ChangeEffect): Blocker {

@@ -15,6 +15,7 @@ import { importClustersInBatches } from './import-clusters.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from './imported-cluster.ts'
 import { type UnevaluatedInputs, listUnevaluatedInputs } from './unevaluated-inputs.ts'
 import { isNamespaceObjectPrunable, mapNamespacesToPrunability } from './pruning.ts'
+import { toMinor } from '../../core/text/formats/minor.ts'
 
 // Evaluates one version of a repository, such as the base of a pull request, into a snapshot. Two snapshots
 // can then be compared. The two versions are in different folders, so the file paths in a snapshot are
@@ -210,7 +211,9 @@ function getSingleFileFacts(
     identity: getReleaseIdentity(importedRelease, [file.text]),
     gitOpsOwners: [],
     isDefinedInOneFile: isOnlyReleaseInFile && !usesOtherObjects,
-    version: importedRelease.exactChartVersion ?? importedRelease.declaredChart?.minor ?? null,
+    version:
+      importedRelease.exactChartVersion ??
+      (importedRelease.declaredChart && toMinor(importedRelease.declaredChart.minor)),
     values: importedRelease.values,
     encryptedTexts: new Map(),
     unreadableValueNames: new Set(),

@@ -1,7 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { chartMinorsNewestStableFirst } from '../../core/chart/catalog/catalog.ts'
 import {
-  adviseVersion,
   type SupportContext,
   isOnlyForNewClusters,
   type SupportStatus,
@@ -12,6 +10,10 @@ import type { ClustersAssessment, AssessedCluster } from './assess-clusters.ts'
 import type { NamedFile } from './identify.ts'
 import type { TracedClusterWithFiles } from './imported-cluster.ts'
 import { isEmptyLoopNote } from './installer-files.ts'
+import { toMinor } from '../../core/text/formats/minor.ts'
+import { findLastUpgradeMinor } from './upgrade-targets.ts'
+import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
+import { isUpgradeUnchecked } from '../../core/cluster/changes/index.ts'
 
 // Provides the texts for the upgrade table, which lists the virtual clusters of a repository on the page and
 // in the terminal.
@@ -38,8 +40,8 @@ export function formatSupportStatus(
  * only. Returns null in any other case.
  */
 export function describeUpgradeLimit(supportContext: SupportContext): string | null {
-  const advisedMinor = adviseVersion(supportContext, { isNewCluster: false }).minor
-  const [newestMinor] = chartMinorsNewestStableFirst
+  const advisedMinor = findLastUpgradeMinor(supportContext)
+  const [newestMinor] = listOfferedChartIds().map(toMinor)
   if (newestMinor === undefined || newestMinor === advisedMinor) return null
   if (!isOnlyForNewClusters(newestMinor)) return null
   return t`Upgrades end at ${advisedMinor}, because vCluster ${newestMinor} is recommended for new virtual clusters only.`
@@ -53,6 +55,7 @@ export function formatNextStep({ nextUpgrade, upgradeState }: AssessedCluster): 
   // Here, the next step replaces k3s with k8s, and keeps the running version.
   if (kind === 'convert') return { headline: t`Convert to k8s`, details: t`on ${version}` }
   const details: string[] = []
+  if (isUpgradeUnchecked(nextUpgrade.from, nextUpgrade.to)) details.push(t`not known to be safe`)
   if (kind === 'patch') details.push(t`patch release`)
   if (valueChangeCount !== 0)
     details.push(valueChangeCount === 1 ? t`with 1 fix` : t`with ${valueChangeCount} fixes`)

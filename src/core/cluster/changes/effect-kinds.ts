@@ -259,6 +259,7 @@ const kindsByGroup = {
       'delete-old-claims',
     ),
     'minors-skipped': warning(() => t`Only upgrades by one minor version are tested.`, 'one-minor-at-a-time'),
+    'upgrade-not-checked': warning(() => t`Only the effects that follow from the manifests are checked.`),
     'setting-dropped': warning(() => t`A version on the way lacks a setting, so its feature is off there.`),
     'patch-first': info(() => t`etcd gets a late 3.5 release first, which 3.6 requires.`),
     'etcd-minor': info(

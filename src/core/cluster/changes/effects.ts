@@ -16,6 +16,7 @@ import { listRestartEffects } from './restart-effects.ts'
 import { listSettingEffects } from './setting-effects.ts'
 import { listScalingEffects } from './scaling-effects.ts'
 import { listDistroChangeEffects } from './distro-effects.ts'
+import { listUncheckedUpgradeEffects } from './unchecked-versions.ts'
 
 // Lists what happens to a running virtual cluster when its release (`from`) is replaced by one with other
 // values or another chart (`to`): restarts, rejected changes and data loss.
@@ -52,7 +53,7 @@ export function listChangeEffects(
   }
   if (isSameRenderedRelease(from, to)) {
     const hasPods = countWorkloadReplicas(findReleaseObjects(to).controlPlane) > 0
-    return hasPods ? [createEffect('no-restart')] : []
+    return [...listUncheckedUpgradeEffects(from, to), ...(hasPods ? [createEffect('no-restart')] : [])]
   }
   // The effects are first listed as on a host cluster. For Standalone and Docker, only some of them apply.
   const effectsOnHostCluster = listEffectsOnHostCluster(from, to)
@@ -65,6 +66,7 @@ export function listChangeEffects(
     ...effects,
     ...listInvalidValueEffects(invalidPaths, effects),
     ...restartEffects,
+    ...listUncheckedUpgradeEffects(from, to),
   ])
 }
 

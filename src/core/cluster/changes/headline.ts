@@ -117,6 +117,8 @@ export function buildChangeHeadline(
     rejectedCount > 0
       ? describeRejections(rejectedCount, effects)
       : (findSeriousConsequenceTitle(rows, effects) ?? describeRestarts(effects, upgradeCount))
+  if (rejectedCount === 0 && hasEffect(effects, 'upgrade-not-checked'))
+    return { title: `${t`Not fully checked`}. ${title}`, shortTitle: t`Not fully checked`, detail }
   return { title, shortTitle: title, detail }
 }
 

@@ -24,7 +24,13 @@ export { type UpgradeWorkaround, findUpgradeWorkaround } from './corrections.ts'
 export { buildPreviousRelease } from './previous.ts'
 export { migrateOlderOverrides, combineEffectsOfUpgradePath } from './intermediate.ts'
 export { isEtcdTooOld, listSkippedMinorEffects } from './versions.ts'
-export { type RenderedRelease } from './rendered-release.ts'
+export { getChartMinor, type RenderedRelease } from './rendered-release.ts'
+export {
+  describeUncheckedVersions,
+  findUncheckedVersions,
+  getExactReleaseNotesUrl,
+  isUpgradeUnchecked,
+} from './unchecked-versions.ts'
 export { buildKubernetesVersionEdit } from './kubernetes-upgrade-path.ts'
 export { findDataLocation } from '../topology/data-location.ts'
 export { unreliableComparisonMarker } from '../secrets/left-out.ts'

@@ -4,7 +4,7 @@ import { getLatestPatchCatalog, type Catalog } from '../../chart/catalog/catalog
 import { type Migration, migrateValues } from '../../chart/catalog/migrate.ts'
 import type { LoadedChart } from '../../chart/render-config.ts'
 import type { Edit } from '../../config.ts'
-import { isMinorAtLeast } from '../../text/formats/minor.ts'
+import { isMinorAtLeast, toMinor } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
@@ -297,7 +297,7 @@ function isTagLeftBehind(
   newCatalog: Catalog,
 ): boolean {
   // In an upgrade from 0.33 to 0.34, every tag of 0.33 is left behind.
-  if (tag.minor !== newCatalog.minor) return tag.minor === runningCatalog.minor
+  if (tag.minor !== toMinor(newCatalog.minor)) return tag.minor === toMinor(runningCatalog.minor)
   // In an upgrade from 0.33.1 to 0.33.4, only the tag 0.33.1 is. The tag 0.33.2 is a deliberate choice.
   return tag.version === runningCatalog.chartVersion && tag.version !== newCatalog.chartVersion
 }

@@ -2,6 +2,7 @@ import type { InstallerDetails, RunningReleaseState, Release } from '../../confi
 import type { ImportedRelease } from '../../exchange/import/index.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import { buildDefaultInstaller } from '../assumptions/assume.ts'
+import { toMinor } from '../../text/formats/minor.ts'
 
 // Builds `config.cluster.previous`, the description of the virtual cluster that is already running, from what
 // was read out of the user's text or files.
@@ -27,7 +28,7 @@ export function buildPreviousRelease(
   const { values, exactChartVersion, file: fileText = null } = imported
   const runningRelease: Writable<RunningReleaseState> = { chart: chartMinor, values }
   // An exact version such as `0.35.3` counts only if it belongs to the minor version.
-  if (exactChartVersion?.startsWith(`${chartMinor}.`)) runningRelease.version = exactChartVersion
+  if (exactChartVersion?.startsWith(`${toMinor(chartMinor)}.`)) runningRelease.version = exactChartVersion
   if (fileText !== null) runningRelease.file = fileText
   return {
     ...runningRelease,

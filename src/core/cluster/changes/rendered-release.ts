@@ -5,7 +5,7 @@ import { type Manifest, findRenderedObject } from '../../chart/render/chart.ts'
 import type { Topology } from '../topology/topology.ts'
 import { findControlPlaneWorkload, findEtcdWorkload, type Workload } from '../topology/workloads.ts'
 import type { DeploymentMode } from '../topology/without-host.ts'
-import { parseMinorNumber } from '../../text/formats/minor.ts'
+import { parseMinorNumber, toMinor } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 
@@ -33,6 +33,9 @@ export interface RenderedRelease {
   /** The Kubernetes version of the host is a default, not set by the user. */
   readonly isKubeVersionAssumed?: boolean
 }
+
+/** Returns `0.39` also for a package, whose `catalog.minor` is an ID. */
+export const getChartMinor = ({ catalog }: Pick<RenderedRelease, 'catalog'>): string => toMinor(catalog.minor)
 
 /** Returns the second part of the chart version: 36 for `0.36`. */
 export const getChartMinorNumber = ({ catalog }: RenderedRelease): number =>

@@ -151,7 +151,10 @@ function buildRowsWithEffects(
     hasHostCluster && !isRejectedByHelm ? listLostProtections(oldRelease, newRelease) : []
   // A setting without effects of its own takes effect with the restart of the upgrade, if there is one.
   const defaultGroup = hasEffect(allEffects, 'no-restart') ? 'at-once' : 'restarts'
-  const effectsForRows = allEffects.filter(({ name }) => !effectsOfNoSingleSetting.has(name))
+  // "Not checked" is a section of its own.
+  const effectsForRows = allEffects.filter(
+    ({ name }) => !effectsOfNoSingleSetting.has(name) && name !== 'upgrade-not-checked',
+  )
   return groupEffectsPerSetting(oldRelease, newRelease, effectsForRows).map((setting) => {
     let row = buildRow(oldRelease, newRelease, setting, defaultGroup)
     row = addLostProtection(row, lostProtections)

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
 import { type ChangeEffect, summariseEffect } from '../../cluster/changes/effect.ts'
-import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
+import { type RenderedRelease, getChartMinor } from '../../cluster/changes/rendered-release.ts'
 import { runbookBlock } from '../runbook/write.ts'
 import type { PlanStep } from './input.ts'
 
@@ -55,7 +55,7 @@ export function buildImpossibleUpgradeSteps(
   return [
     {
       id: 'fix-running',
-      title: t`Do not upgrade to ${newRelease.catalog.minor} yet`,
+      title: t`Do not upgrade to ${getChartMinor(newRelease)} yet`,
       blocks: [
         runbookBlock.text(
           t`That version has errors with the running values. Change these settings first, then plan the upgrade again.`,

@@ -111,6 +111,8 @@ export interface PlanInput {
    * commands.
    */
   readonly harmfulFileEffects?: readonly ChangeEffect[]
+  /** Tells the user how to supply the package of an intermediate version. */
+  readonly describeHowToFetch?: (minor: string) => string
   /** Returns the instructions with which the user gets the files that the plan adds. */
   readonly buildSaveFilesBlocks?: (files: readonly PlanFile[]) => readonly RunbookBlock[]
 }

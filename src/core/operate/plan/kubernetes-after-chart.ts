@@ -8,6 +8,7 @@ import {
 import type { CorrectionReport } from './correction-steps.ts'
 import { type PlanInput, type PlannedUpgrade, rerenderWithValues } from './input.ts'
 import { toPlannedKubernetesUpgrades } from './upgrades.ts'
+import { getChartMinor } from '../../cluster/changes/rendered-release.ts'
 
 // A plan first upgrades the chart. This file plans the upgrades of Kubernetes that follow, one for each of
 // its minor versions. There are two reasons for such upgrades:
@@ -44,7 +45,7 @@ export function planKubernetesAfterChart(
   let kubernetesMinors: readonly KubernetesMinorUpgrade[] = []
   if (isHeldBack) {
     kubernetesMinors = listKubernetesUpgradesToTarget(stateAfterChartUpgrade, wantedState)
-  } else if (runningState.catalog.minor !== wantedState.catalog.minor) {
+  } else if (getChartMinor(runningState) !== getChartMinor(wantedState)) {
     // If the pinned version is untested, the list leads to the default version of the new chart. The callback
     // renders the new chart without the pin, to find that default.
     kubernetesMinors = listKubernetesUpgradesIfUntested(

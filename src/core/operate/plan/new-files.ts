@@ -1,4 +1,4 @@
-import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
+import { type RenderedRelease, getChartMinor } from '../../cluster/changes/rendered-release.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
 import { getBaseName, getFolderPath } from '../../text/basics.ts'
 import type { PlanFile, PlanInput } from './input.ts'
@@ -16,7 +16,7 @@ import type { PlanFile, PlanInput } from './input.ts'
 export function planFileForState(input: PlanInput, state: RenderedRelease): PlanFile {
   const installerFileName = input.hasInstallerFile ? getUsualInstallerFileName(input.installer) : undefined
   const [stem = 'values', extension = 'yaml'] = installerFileName?.split('.') ?? []
-  const name = chooseUnusedFilePath(input, `${stem}-${state.catalog.minor}`, extension)
+  const name = chooseUnusedFilePath(input, `${stem}-${getChartMinor(state)}`, extension)
   return { name, state, isWholeInstallerFile: installerFileName !== undefined }
 }
 

@@ -24,6 +24,7 @@ import { mergeUpgradesIntoTables } from './table.ts'
 import { findAutomaticCorrections } from './automatic-corrections.ts'
 import { switchesToOrFromGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
 import { planUpgradeSequence } from './upgrade-sequence.ts'
+import { buildUncheckedUpgradeSteps, findMissingPackageStep } from './package-steps.ts'
 
 export { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
 export { listMutatingCommands } from '../../text/shell/excerpt.ts'
@@ -153,6 +154,9 @@ function findPlanBlockedBeforeCorrections(input: PlanInput, draft: PlanWithoutSt
   // manifest of the Namespace, Flux would delete the namespace.
   if (input.harmfulFileEffects?.length)
     return completePlanWithoutUpgrades(draft, input.harmfulFileEffects.map(buildHarmfulFilesStep))
+  const missingPackageStep = findMissingPackageStep(input)
+  if (missingPackageStep)
+    return completePlanWithoutUpgrades({ ...draft, intermediateUpgrades: [] }, [missingPackageStep])
   for (const { to, unavoidableEffects } of draft.intermediateUpgrades) {
     const errors = findErrorsNotInRunningRelease(input, to)
     if (unavoidableEffects.length > 0 || errors.length > 0)
@@ -237,6 +241,7 @@ function completePlanWithUpgrades(
   const neededCorrectionSteps = isMainUpgradeEmpty ? [] : correctionSteps
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
   const allSteps = [
+    ...buildUncheckedUpgradeSteps(input),
     // The files to create are derived from the user's own file, so they are saved before that file changes.
     ...buildSaveFilesSteps(input, filesToCreate),
     ...migrationSteps,

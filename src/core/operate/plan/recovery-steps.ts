@@ -23,6 +23,7 @@ import {
   summariseUndoEffects,
 } from './previous-release.ts'
 import { buildRestoreSteps } from './restore-step.ts'
+import { getChartMinor } from '../../cluster/changes/rendered-release.ts'
 
 // The steps of an upgrade plan for the case that an upgrade fails. There are three kinds:
 // - `roll-back` returns to the previous release. This file writes that step.
@@ -107,7 +108,7 @@ function buildRollbackCautions(
   if (effectsSummary !== '') {
     blocks.push(runbookBlock.warning(t`A rollback is a change as well. ${effectsSummary}`))
   }
-  const changesMinor = upgrades.some(({ from, to }) => from.catalog.minor !== to.catalog.minor)
+  const changesMinor = upgrades.some(({ from, to }) => getChartMinor(from) !== getChartMinor(to))
   const isDowngrade = changesMinor || input.hasLegacyValuesFormat === true
   if (isDowngrade) {
     blocks.push(

@@ -1,5 +1,6 @@
 import { listRequiredStepIds, type PlannedUpgrade } from './input.ts'
 import { lastChartUpgradeId } from './main-step.ts'
+import { getChartMinor } from '../../cluster/changes/rendered-release.ts'
 
 // Chooses the IDs of the steps of an upgrade plan. A plan can have several upgrades with the same steps, so
 // most IDs get a suffix that tells to which upgrade the step belongs.
@@ -41,6 +42,6 @@ export function chooseFirstBackupId(upgrade: PlannedUpgrade): string {
  * suffix, because the first backup may already have the plain ID `snapshot`.
  */
 export function chooseLaterBackupId(upgrade: PlannedUpgrade): string {
-  const suffix = isLastChartUpgrade(upgrade) ? upgrade.to.catalog.minor : getIdSuffix(upgrade)
+  const suffix = isLastChartUpgrade(upgrade) ? getChartMinor(upgrade.to) : getIdSuffix(upgrade)
   return `snapshot-${suffix}`
 }

@@ -4,6 +4,7 @@ import type { PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 import type { CommandVariables } from './change-steps.ts'
 import { buildTableStep, type Table, type TableKind } from './table-step.ts'
 import type { MergeableStep, UpgradeWithCommands } from './upgrade-steps.ts'
+import { getChartMinor } from '../../cluster/changes/rendered-release.ts'
 
 // A plan across many chart versions repeats the same commands for each upgrade. For display, this file merges
 // such steps into a table with one row for each upgrade. The commands follow once, with shell variables:
@@ -60,7 +61,7 @@ function getTableKind({ kubernetesOnlyEdit, from, to }: PlannedUpgrade): TableKi
   // An upgrade that keeps the chart and only raises the Kubernetes version has that edit in
   // `kubernetesOnlyEdit`.
   if (kubernetesOnlyEdit) return 'kubernetes'
-  return from.catalog.minor === to.catalog.minor ? null : 'chart'
+  return getChartMinor(from) === getChartMinor(to) ? null : 'chart'
 }
 
 /** With fewer upgrades, a table is not shorter. */

@@ -10,6 +10,7 @@ import {
   hasPodTemplateChanged,
   type RenderedRelease,
   findReleaseObjects,
+  getChartMinor,
 } from '../../cluster/changes/rendered-release.ts'
 import { type Upgrade, analyseUpgrade, analyseRollback } from '../../cluster/changes/upgrade.ts'
 import type { Edit } from '../../config.ts'
@@ -21,6 +22,7 @@ import {
   readKubernetesTag,
   switchesToOrFromGuessedHostVersion,
 } from '../../cluster/changes/release-versions.ts'
+import { toMinor } from '../../text/formats/minor.ts'
 
 // Lists the upgrades of a plan, each with the version label, notes and file that its step shows.
 //
@@ -65,8 +67,8 @@ export function planChartUpgrades(
     const laterStates = upgrades.slice(index + 1).map((laterUpgrade) => laterUpgrade.to)
     return {
       ...upgrade,
-      id: upgrade === mainUpgrade ? 'upgrade' : `to-${upgrade.to.catalog.minor}`,
-      targetVersionLabel: convertsLegacyFormat ? upgrade.to.catalog.minor : getTargetVersionLabel(upgrade),
+      id: upgrade === mainUpgrade ? 'upgrade' : `to-${getChartMinor(upgrade.to)}`,
+      targetVersionLabel: convertsLegacyFormat ? getChartMinor(upgrade.to) : getTargetVersionLabel(upgrade),
       notes,
       changes: hasSeveralUpgrades ? describeValueChanges(input, upgrade, corrections, laterStates) : [],
       file,
@@ -110,7 +112,7 @@ export function toPlannedKubernetesUpgrades(
  * change.
  */
 function getTargetVersionLabel({ from, to }: Upgrade): string {
-  if (from.catalog.minor !== to.catalog.minor) return to.catalog.minor
+  if (getChartMinor(from) !== getChartMinor(to)) return getChartMinor(to)
   return from.catalog.chartVersion === to.catalog.chartVersion ? '' : to.catalog.chartVersion
 }
 
@@ -174,8 +176,8 @@ function describeDroppedSetting(
 ): string {
   const stateWithSetting = laterStates.find(({ overrides }) => getAtPath(overrides, path) !== undefined)
   return stateWithSetting
-    ? t`${formatPath(path)} is removed, because ${catalog.minor} lacks it. Its feature is off until ${stateWithSetting.catalog.minor}.`
-    : t`${formatPath(path)} is removed, because ${catalog.minor} lacks it.`
+    ? t`${formatPath(path)} is removed, because ${toMinor(catalog.minor)} lacks it. Its feature is off until ${getChartMinor(stateWithSetting)}.`
+    : t`${formatPath(path)} is removed, because ${toMinor(catalog.minor)} lacks it.`
 }
 
 /** Formats an edit in YAML notation, such as `sync.toHost.ingresses.enabled: true`. */
@@ -200,7 +202,7 @@ export function chooseDeploymentEvidence(
   if (changesChart) {
     // The commands always check the chart version. The option only says how exact that check must be: after
     // an upgrade from 0.36.0 to 0.36.1, seeing just any 0.36 would prove nothing.
-    return { isPatchUpgrade: from.catalog.minor === to.catalog.minor }
+    return { isPatchUpgrade: getChartMinor(from) === getChartMinor(to) }
   }
 
   const newTag = readKubernetesTag(to)

@@ -16,6 +16,7 @@ import {
 import { read } from '../../text/values/tree.ts'
 import { readObjectName, type RunbookContext } from './runbook-context.ts'
 import { kubectl, type RunbookBlock, runbookBlock } from './write.ts'
+import { toMinor } from '../../text/formats/minor.ts'
 
 // Builds the commands that verify, after an upgrade or a rollback, that the expected version really runs.
 // Waiting for the pods would prove nothing, because the old ones are ready too.
@@ -108,7 +109,7 @@ function chooseVersionPattern(goal: DeploymentGoal, chartLabel: string): ShellWo
   // With a version range, the installer chooses the patch release. In a patch upgrade, however, accepting any
   // patch release would also accept the old one.
   const acceptsAnyPatch = goal.installer.hasVersionRange && !goal.isPatchUpgrade
-  if (acceptsAnyPatch) return `${catalog.minor}.[0-9]+`
+  if (acceptsAnyPatch) return `${toMinor(catalog.minor)}.[0-9]+`
   return chartVersionPattern.exec(chartLabel)?.[0] ?? catalog.chartVersion
 }
 

@@ -1,0 +1,13 @@
+import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import { describeHowToFetch } from '../built-in-charts.ts'
+
+/** Names each newer version that these releases state and whose package we lack, and says how to fetch it. */
+export function describeMissingPackages(releases: readonly ImportedRelease[]): readonly string[] {
+  const versions = releases.flatMap(
+    ({ missingChartVersion }) => missingChartVersion?.replace(/\.x$/, '') ?? [],
+  )
+  return [...new Set(versions)].map(
+    (version) =>
+      `Chart ${version} is not built in, so the effects are unknown. ${describeHowToFetch(version)}`,
+  )
+}
