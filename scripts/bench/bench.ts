@@ -10,8 +10,9 @@ import { benchTyping } from './typing.ts'
 
 /**
  * `npm run bench` prints times, and builds what it needs. `npm run bench -- keystroke lighthouse` runs only
- * these parts. Charts (`.tgz` or folder) may follow `core` and `origins`. Only `growth` can fail: if the time
- * to read a text grows faster than its length. `--site dist --site OTHER` measures built sites side by side.
+ * these parts. Charts (`.tgz` or folder) may follow `core` and `origins`, and a `.tgz` may follow
+ * `package`. Only `growth` can fail: if the time to read a text grows faster than its length.
+ * `--site dist --site OTHER` measures built sites side by side.
  */
 
 const isChart = (text: string): boolean => /[/\\]|\.tgz$/.test(text)
@@ -32,6 +33,7 @@ const parts: Readonly<Record<string, () => Promise<unknown>>> = {
     if (!(await benchGrowth())) process.exitCode = 1
   },
   keystroke: () => benchKeystroke(sites),
+  package: async () => (await import('./package-key.ts')).benchPackageKey(sites, charts[0]),
   clicks: () => benchClicks(sites),
   typing: benchTyping,
   'first-visit': () => benchFirstVisit(sites),

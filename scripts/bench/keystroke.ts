@@ -21,7 +21,7 @@ const emptyPage: Field = {
   expectedText: null,
 }
 
-const fields: readonly Field[] = [
+export const fields: readonly Field[] = [
   {
     name: 'outputs only',
     address: '#high-availability',
@@ -63,7 +63,7 @@ async function measure(browser: Browser, url: string, field: Field): Promise<rea
   else {
     await page.goto(url + field.address)
     await page.getByTestId('code-pane').waitFor()
-    await open(page, field.input)
+    await openFolds(page, field.input)
   }
   const times = await typeAndMeasure(page, field)
   await page.close()
@@ -71,7 +71,7 @@ async function measure(browser: Browser, url: string, field: Field): Promise<rea
 }
 
 /** Opens the collapsed sections around a hidden field. */
-async function open(page: Page, input: string): Promise<void> {
+export async function openFolds(page: Page, input: string): Promise<void> {
   for (const fold of await page.locator('main details:not([open]) > summary').all())
     if (!(await page.locator(input).isVisible())) await fold.click()
 }
@@ -80,7 +80,7 @@ async function open(page: Page, input: string): Promise<void> {
  * Milliseconds from each key's input event to the frame that shows the updated outputs, measured inside the
  * page.
  */
-async function typeAndMeasure(page: Page, { input, keys, expectedText }: Field): Promise<number[]> {
+export async function typeAndMeasure(page: Page, { input, keys, expectedText }: Field): Promise<number[]> {
   const field = page.locator(input)
   await field.click()
   const times: number[] = []

@@ -11,7 +11,7 @@ const form = {
   values:
     /\/js-yaml\/|src\/core\/(text\/values\/(?!pattern-tree|walk-setting-keys)|revise-text\.|cluster\/footprint\/|text\/go\/(read-yaml|encodings)\.|cluster\/topology\/(workloads|host-manifests)\.)/,
   facts:
-    /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|catalog\/schema-patterns|facts\/(pro-features|restricted-contexts|storage-classes)|generators\/disruption-budget|engine\/questions|assumptions\/node-plan)|app\/base\/routing\/open-field|ui\/keep-indentation)\.ts$/,
+    /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|catalog\/schema-patterns|facts\/(pro-features|restricted-contexts|storage-classes)|generators\/disruption-budget|engine\/questions|assumptions\/node-plan)|app\/base\/(routing\/open-field|loading\/site-charts)|ui\/keep-indentation)\.ts$/,
   'first-steps': /src\/wizard\/steps\/(distro|backing-store|high-availability|scheduling)\/step\.ts$/,
   steps: /src\/wizard\/steps\/field-index\.ts$/,
   choices: /src\/wizard\/actions\/perform\.ts$/,
@@ -28,7 +28,7 @@ const rules = {
   'rules-m': /src\/core\/checks\/rules\/[m-r][\w-]*\//,
   'rules-s': /src\/core\/checks\/rules\/[s-z][\w-]*\//,
   engine: /src\/core\/(derive|chart\/load-version)\.ts$/,
-  picture: /src\/app\/(diagram\/Diagram|shell\/StepStatus)\.tsx$/,
+  picture: /src\/app\/(diagram\/Diagram|shell\/StepStatus|base\/state\/apply-chart-list)\.tsx?$/,
 }
 
 const chunks = { ...form, ...rules }

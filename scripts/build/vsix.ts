@@ -16,6 +16,17 @@ const manifest = (version: string) => ({
   categories: ['Linters'],
   main: './extension.js',
   activationEvents: ['onLanguage:yaml'],
+  contributes: {
+    configuration: {
+      properties: {
+        'vcluster-wizard.charts': {
+          type: 'string',
+          description:
+            'Folder with chart packages as "helm pull" saves them. Reload the window after a change.',
+        },
+      },
+    },
+  },
 })
 
 /** The package manifest of the vsix format, which is that of Visual Studio extensions. */

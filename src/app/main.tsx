@@ -15,6 +15,7 @@ import { loadRulesAndTemplates } from './base/state/store.ts'
 import { loadScrollAnchoring } from './base/components/hold-place.ts'
 import { loadActionsModule } from './base/state/dispatch.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
+import { holdExportsDuringLoad } from '../ui/pending-loads.ts'
 
 // The entry point of the web page. It shows the first view as early as possible, and loads the form, the
 // rules and the chart templates afterwards.
@@ -89,10 +90,13 @@ async function loadAndStartChecks(): Promise<void> {
     waitForRuleChunks,
     waitForRemainingTranslations,
     async () => (await import('./base/loading/load-team-rules.ts')).loadTeamRules(),
+    async () => (await import('./base/loading/site-charts.ts')).loadChartList(),
     preloadDiagram,
     preloadStepStatus,
   ]
   await Promise.all(prerequisiteLoaders.map((load) => load().catch(reportLoadFailure)))
+  const { applyChartList } = await import('./base/state/apply-chart-list.ts')
+  await holdExportsDuringLoad(applyChartList()).catch(reportLoadFailure)
   // The code of the rules is now downloaded. This call evaluates that code and runs the first check.
   await loadRulesAndTemplates()
 }

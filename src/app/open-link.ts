@@ -25,6 +25,7 @@ import { getWizardState } from './base/state/store.ts'
 import './base/loading/zod-config.ts'
 import { saveDraftAndStartNew } from './drafts/save-drafts.ts'
 import { initialConfig } from './base/state/initial-config.ts'
+import { applyReplacingPackages, loadChartList } from './base/loading/site-charts.ts'
 
 // Opens a share link, which is a URL whose fragment contains an encoded configuration. The module is loaded
 // on demand, so that only visitors with a link download the decoder.
@@ -43,6 +44,7 @@ interface ConfigWithNotice {
  * and Undo returns to it.
  */
 export async function openLink(fragment: string): Promise<void> {
+  await loadChartList()
   const link = decodeLink(fragment, defaultConfig)
   if (!link.ok) {
     clearLinkFromAddress()
@@ -50,7 +52,7 @@ export async function openLink(fragment: string): Promise<void> {
     return
   }
   const { senderNote = '', omittedContent } = link
-  const configWithPreset = withDetectedPreset(link.config)
+  const configWithPreset = await applyReplacingPackages(withDetectedPreset(link.config))
   // A link that was copied from the address bar may omit a part of the configuration.
   const { config, notice } = await ensureChartAvailable(
     omittedContent ? recordOmittedContent(configWithPreset, omittedContent) : configWithPreset,
@@ -98,7 +100,7 @@ async function ensureChartAvailable(config: Config, warnings: readonly string[])
   const missingPackageText = chartPackageMessages.packageMissing(
     formatChartVersion(config.chart),
     digest,
-    fallbackChart,
+    formatChartVersion(fallbackChart),
   )
   return {
     config: { ...config, chart: fallbackChart },

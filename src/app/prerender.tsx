@@ -6,6 +6,7 @@ import {
   loadCatalog,
   assessReadiness,
   getSupportStatus,
+  adviseVersion,
 } from '../core/index.ts'
 import {
   computeDefaultConfigFields,
@@ -45,9 +46,9 @@ export interface PrerenderedPage {
 
 /** Puts the global store into the state that a new visitor gets, and renders the page from that store. */
 export async function prerender(): Promise<PrerenderedPage> {
-  // 1. Compute what a new visitor starts with. So far, `initialConfig` has little more than the recommended
-  //    chart version.
-  const configFields = await computeDefaultConfigFields(initialConfig)
+  // 1. Compute what a new visitor starts with.
+  const chart = adviseVersion({ today: getTodayIsoDate() }).minor
+  const configFields = await computeDefaultConfigFields({ ...initialConfig, chart })
   const valuesFileText = await buildDefaultValuesFile({ ...initialConfig, ...configFields })
   const visitorDefaults: VisitorDefaults = { values: configFields, file: valuesFileText }
 

@@ -6,11 +6,16 @@ import { readFragment, readSavedHistoryEntry, navigate, replaceUrlFragment } fro
 import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { notify } from './base/state/notices.ts'
-import { setRestoredConfigInfo } from './base/state/restored-config.ts'
+import { setIsNewConfig, setRestoredConfigInfo } from './base/state/restored-config.ts'
 import { openOutputTab } from './base/state/output-view.ts'
-import { draftStorageKeyPrefix, listLocalStorageKeys } from './base/state/storage.ts'
+import {
+  buildDraftStorageKey,
+  draftStorageKeyPrefix,
+  readLocalStorage,
+  listLocalStorageKeys,
+} from './base/state/storage.ts'
 import { loadRulesAndTemplates, waitForState } from './base/state/store.ts'
-import { startSavingDrafts } from './drafts/save-drafts.ts'
+import { saveDraftAndStartNew, startSavingDrafts } from './drafts/save-drafts.ts'
 import { identifyTab } from './drafts/tab-identity.ts'
 import { startSavingTabState } from './drafts/autosave.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
@@ -49,6 +54,9 @@ export async function startSession(): Promise<() => void> {
   const mayDraftLagBehind = isReloaded && continuesEarlierWork
   startSavingDrafts({ tabId, isNewerThanDraft: mayDraftLagBehind, signal: sessionEnd.signal })
 
+  // The next edit would overwrite a draft whose chart cannot be loaded now.
+  if (!start.userConfig && readLocalStorage(buildDraftStorageKey(tabId))) saveDraftAndStartNew()
+
   if (start.linkToShow !== null) {
     await openLinkAndKeepRoute(start.linkToShow)
   } else if (start.source === 'draft-of-link') {
@@ -74,6 +82,7 @@ async function initialiseStore({ userConfig, undoStack = [] }: SessionStart): Pr
   await initialiseVisitorDefaults()
   const resumedWork = userConfig ? { savedAtMs: await findLastSavedTime(userConfig) } : null
   setRestoredConfigInfo(resumedWork)
+  setIsNewConfig(!userConfig)
   await initialiseState(userConfig ?? initialConfig, { undoStack, redoStack: [] })
 }
 

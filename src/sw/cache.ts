@@ -92,6 +92,8 @@ export function respondFromCache(environment: WorkerEnvironment, request: Reques
   const relativeUrl = request.method === 'GET' ? toRelativeUrl(environment.scope, request.url) : null
   if (relativeUrl === null) return null
   if (relativeUrl === teamRulesUrl) return fetchTeamRules(environment, request)
+  // This list changes daily. Offline, an empty answer makes the page use its own copy.
+  if (relativeUrl === 'charts/index.json') return environment.fetch(request).catch(() => new Response(''))
   const { firstScreenFiles, otherFiles } = environment.precache
   const mayBeCached =
     isContentHashedUrl(relativeUrl) ||

@@ -1,5 +1,5 @@
 import { useId, Suspense, useDeferredValue, useMemo } from 'react'
-import { chartMinorsNewestFirst } from '../../core/index.ts'
+import { formatChartVersion } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
@@ -22,6 +22,7 @@ import {
   buildComparisonSides,
 } from './sides.ts'
 import { type ChartLoadResult, useRenderedSides } from './render-sides.ts'
+import { useOfferedChartIds } from '../base/loading/site-charts.ts'
 
 // The output tab "Compare". It compares the current values or manifests with a baseline: the running release,
 // the chart defaults, another chart version, a shared link or the user's own draft.
@@ -138,16 +139,21 @@ function BaselineSelect({ baseline }: { readonly baseline: Baseline }): React.JS
   const otherMinor = resolveOtherMinor(useComparison(), currentMinor)
   const { draftConfig, linkConfig } = useLinkBaselines()
 
+  const offeredIds = useOfferedChartIds()
   const labels = messages.baselines
   const options: { value: string; label: string }[] = []
   if (draftConfig) options.push({ value: baselineIds.ownDraft, label: labels.ownDraft() })
   if (linkConfig) options.push({ value: baselineIds.sharedLink, label: labels.sharedLink() })
   options.push({ value: baselineIds.chartDefaults, label: labels.chartDefaults() })
   if (runningRelease) {
-    options.push({ value: baselineIds.runningRelease, label: labels.runningRelease(runningRelease.chart) })
+    options.push({
+      value: baselineIds.runningRelease,
+      label: labels.runningRelease(formatChartVersion(runningRelease.chart)),
+    })
   }
-  for (const minor of chartMinorsNewestFirst) {
-    if (minor !== currentMinor) options.push({ value: minor, label: labels.otherChart(minor) })
+  for (const minor of offeredIds) {
+    if (minor !== currentMinor)
+      options.push({ value: minor, label: labels.otherChart(formatChartVersion(minor)) })
   }
   return (
     <div className={compareBarStyles['against']}>
@@ -175,7 +181,8 @@ interface ComparisonProps extends CompareBarProps {
 /** Renders each side with its chart, and shows how their values or manifests differ. */
 function Comparison({ sides, part, wizardState }: ComparisonProps): React.JSX.Element {
   const renderResult = useRenderedSides(sides, wizardState)
-  if (!renderResult.ok) return <MissingChart chartMinor={renderResult.chart} reason={renderResult.reason} />
+  if (!renderResult.ok)
+    return <MissingChart chartMinor={formatChartVersion(renderResult.chart)} reason={renderResult.reason} />
   if (part === 'manifests') return <ManifestsDiff sides={renderResult.sides} />
   return <ValuesDiff sides={renderResult.sides} />
 }

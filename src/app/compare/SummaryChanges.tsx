@@ -1,11 +1,6 @@
 import { redact } from '../../core/cluster/secrets/index.ts'
 import { deriveManifests } from '../../core/derive.ts'
-import {
-  computeFootprint,
-  isChartPackageId,
-  dumpValuesYaml,
-  listActionableFindings,
-} from '../../core/index.ts'
+import { computeFootprint, dumpValuesYaml, listActionableFindings } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { PartsRow, PartsTable } from '../../ui/PartsTable.tsx'
 import { DiffLines } from '../../ui/DiffLines.tsx'
@@ -53,7 +48,7 @@ function addSummary(side: RenderedSide): SummarisedSide {
     // A chart that the user has uploaded can only be rendered asynchronously. So we cannot render `config`
     // with it here, and use the manifests that the side already has.
     renderManifests: (config) =>
-      isChartPackageId(config.chart) ? side.view.manifests : deriveManifests(config, side.chart),
+      side.chart.catalog.userChart ? side.view.manifests : deriveManifests(config, side.chart),
   })
   return { ...side, summary }
 }

@@ -2,10 +2,12 @@ import { create } from 'zustand'
 import {
   type RunningReleaseState,
   type Config,
-  chartMinorsNewestStableFirst,
-  chartMinorsNewestFirst,
+  formatChartVersion,
+  compareMinors,
+  releaseCandidateMinors,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
+import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
 
 // The model of the tab "Compare". It holds the selected baseline, and builds the two configurations that are
 // compared: the "sides", `from` and `to`.
@@ -50,7 +52,8 @@ export function resolveOtherMinor(
   currentMinor: string,
 ): string {
   if (otherMinor !== null && otherMinor !== currentMinor) return otherMinor
-  return chartMinorsNewestStableFirst.find((minor) => minor !== currentMinor) ?? currentMinor
+  const otherIds = listOfferedChartIds().filter((id) => id !== currentMinor)
+  return otherIds.find((id) => !releaseCandidateMinors.includes(id)) ?? currentMinor
 }
 
 /** One side of a comparison before its chart is loaded. */
@@ -101,7 +104,9 @@ export function buildComparisonSides(
 ): ComparisonSides {
   const { baseline } = selection
   if (baseline === 'version') return buildVersionSides(selection, config)
-  const title = isShowingLink ? t`the shared version (${config.chart})` : t`your values (${config.chart})`
+  const title = isShowingLink
+    ? t`the shared version (${formatChartVersion(config.chart)})`
+    : t`your values (${formatChartVersion(config.chart)})`
   const to: ComparisonSide = { title, config }
 
   // Until the user selects a baseline, a shared link is compared with the user's draft, and anything else
@@ -110,14 +115,14 @@ export function buildComparisonSides(
   if (draftConfig && wantsDraft) {
     return {
       baseline: 'yours',
-      from: { title: t`your version (${draftConfig.chart})`, config: draftConfig },
+      from: { title: t`your version (${formatChartVersion(draftConfig.chart)})`, config: draftConfig },
       to,
     }
   }
   if (linkConfig && baseline === 'link') {
     return {
       baseline,
-      from: { title: t`the shared version (${linkConfig.chart})`, config: linkConfig },
+      from: { title: t`the shared version (${formatChartVersion(linkConfig.chart)})`, config: linkConfig },
       to,
     }
   }
@@ -127,12 +132,15 @@ export function buildComparisonSides(
     const runningConfig = withChartAndValues(config, runningRelease)
     return {
       baseline: 'previous',
-      from: { title: t`deployed values (${runningRelease.chart})`, config: runningConfig },
+      from: {
+        title: t`deployed values (${formatChartVersion(runningRelease.chart)})`,
+        config: runningConfig,
+      },
       to,
     }
   }
   const defaultsSide: ComparisonSide = {
-    title: t`the defaults of ${config.chart}`,
+    title: t`the defaults of ${formatChartVersion(config.chart)}`,
     config: withChartAndValues(config, { chart: config.chart, values: {} }),
   }
   return {
@@ -146,14 +154,12 @@ export function buildComparisonSides(
 /** Both sides of a comparison with another chart version. */
 function buildVersionSides(selection: ComparisonSelection, config: Config): ComparisonSides {
   const otherMinor = resolveOtherMinor(selection, config.chart)
-  const currentSide: ComparisonSide = { title: t`${config.chart} (current)`, config }
+  const currentSide: ComparisonSide = { title: t`${formatChartVersion(config.chart)} (current)`, config }
   const otherSide: ComparisonSide = {
-    title: t`${otherMinor} (other)`,
+    title: t`${formatChartVersion(otherMinor)} (other)`,
     config: { ...config, chart: otherMinor },
   }
-  // The list starts with the newest version, so a higher index means an older one.
-  const isOtherOlder =
-    chartMinorsNewestFirst.indexOf(otherMinor) > chartMinorsNewestFirst.indexOf(config.chart)
+  const isOtherOlder = compareMinors(otherMinor, config.chart) < 0
   const [olderSide, newerSide] = isOtherOlder ? [otherSide, currentSide] : [currentSide, otherSide]
   const [from, to] = selection.isReversed ? [newerSide, olderSide] : [olderSide, newerSide]
   return { baseline: 'version', from, to }

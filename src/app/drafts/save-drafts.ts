@@ -10,7 +10,7 @@ import {
   readLocalStorage,
   writeLocalStorage,
 } from '../base/state/storage.ts'
-import { setRestoredConfigInfo } from '../base/state/restored-config.ts'
+import { setIsNewConfig, setRestoredConfigInfo } from '../base/state/restored-config.ts'
 import { getWizardState, waitForState } from '../base/state/store.ts'
 import { trySaveTabState } from '../base/state/tab-state.ts'
 import { saveAfterEdits } from './autosave.ts'
@@ -87,6 +87,7 @@ export function saveDraftAndStartNew(): void {
   if (activeSaving) saveDraftIfChanged(activeSaving)
   // The start page of the wizard should no longer say that earlier work was restored.
   setRestoredConfigInfo(null)
+  setIsNewConfig(false)
   const newTabId = renewTabId()
   if (activeSaving) activeSaving.draftId = newTabId
 }

@@ -6,6 +6,8 @@ import {
   createYamlLocator,
   listActionableFindings,
   type Readiness,
+  formatChartVersion,
+  chartMinorsNewestFirst,
 } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -34,6 +36,7 @@ import styles from './Findings.module.css'
 import { combineSafeFixes } from './combine-safe-fixes.ts'
 import { findingsPageMessages as messages } from './messages.ts'
 import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
+import { isNewerThanRules } from '../../core/chart/releases/resolve-version.ts'
 
 // The Findings page. It lists all violated rules with their fixes, most severe first.
 
@@ -90,7 +93,9 @@ function doesStatusRepeatHeading(readiness: Readiness, view: DerivedView): boole
  * dialog that checks them.
  */
 function CheckedRulesNote({ isChecking }: { readonly isChecking: boolean }): React.JSX.Element {
-  const chartMinor = useWizard((state) => state.config.chart)
+  const chartMinor = useWizard(({ config: { chart } }) =>
+    isNewerThanRules(chart) ? (chartMinorsNewestFirst[0] ?? '') : formatChartVersion(chart),
+  )
   const hasHostChecks = useWizard((state) => state.view.hostCheckResults.length > 0)
   const parsedTeamFile = useTeamFile()?.parseResult
   const teamRuleCount = parsedTeamFile?.ok ? (parsedTeamFile.team.rules?.length ?? 0) : 0

@@ -1,26 +1,33 @@
-import { useEffect, useId } from 'react'
+import { useId } from 'react'
 import {
   type Catalog,
   releaseCandidateMinors,
   buildConfirmingPatch,
-  chartMinorsNewestFirst,
   type RunningReleaseState,
   type Config,
+  formatChartVersion,
+  compareMinors,
+  getSupportStatus,
 } from '../../core/index.ts'
+import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
+import { getListedCharts } from '../../core/chart/releases/chart-source.ts'
+import { supportFactsDate } from '../../core/chart/facts/support.ts'
+import { formatDisplayDate } from '../../i18n/dates.ts'
 import { t } from '../../i18n/index.ts'
 import { SelectInput } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
-import { waitForFormChunks } from '../base/loading/first-paint.ts'
+import { useOfferedChartIds } from '../base/loading/site-charts.ts'
 import { useOfferedCharts } from '../base/loading/offered-charts.ts'
 import { dispatchAnswer, dispatchEdit, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import {
-  recommendChartMinor,
+  findRecommendedChart,
   describeChartSupport,
   describeUpgradeAdvice,
 } from '../base/state/version-advice.ts'
 import { FindingCards } from './FieldFindings.tsx'
+import { getTodayIsoDate } from '../base/text/dates.ts'
 
 // The form rows that select the vCluster version to install and, if a release already runs, state its
 // version.
@@ -30,6 +37,8 @@ const messages = {
   runningVersion: () => t`Running version`,
   runningVersionHelp: () => t`"helm list" shows it.`,
   recommendedVersion: (minor: string) => t`Version ${minor} is recommended.`,
+  outdatedList: (date: string) =>
+    t`This list is from ${date}. For a newer version, run "helm pull vcluster --repo https://charts.loft.sh" and drop the file on this page.`,
   releaseCandidate: (version: string) => t`${version}, release candidate`,
 }
 
@@ -60,9 +69,9 @@ function RunningVersionRow({
 }): React.JSX.Element {
   const selectId = useId()
   const { chart: runningMinor, version: runningPatchVersion } = runningRelease
-  const options = chartMinorsNewestFirst.map((minor) => ({
+  const options = useChartIdsIncluding(runningMinor).map((minor) => ({
     value: minor,
-    label: minor === runningMinor ? (runningPatchVersion ?? minor) : minor,
+    label: formatChartVersion(minor === runningMinor ? (runningPatchVersion ?? minor) : minor),
   }))
   return (
     <LabelledRow title={messages.runningVersion()} htmlFor={selectId} note={messages.runningVersionHelp()}>
@@ -97,12 +106,12 @@ function VersionToInstallRow(): React.JSX.Element {
   const endOfLifeFindings = useDeepEqualSelector(({ view }) =>
     view.findings.filter(({ rule, severity }) => rule === 'version-eol' && severity !== 'info'),
   )
-  useEffect(() => {
-    void fetchSiteChartPackages()
-  }, [])
+  const siteChartIds = useChartIdsIncluding(config.chart).filter(
+    (id) => !chartPackages.some((chart) => chart.id === id),
+  )
 
   const packageOptions = chartPackages.map(({ id, title }) => ({ value: id, label: title }))
-  const builtInOptions = chartMinorsNewestFirst.map((minor) => ({
+  const siteOptions = siteChartIds.map((minor) => ({
     value: minor,
     label: formatVersionLabel(minor, loadedCatalog, config),
   }))
@@ -125,7 +134,7 @@ function VersionToInstallRow(): React.JSX.Element {
         id={selectId}
         aria-describedby={findingsId}
         aria-busy={queuedChartId !== null}
-        options={[...packageOptions, ...builtInOptions]}
+        options={[...packageOptions, ...siteOptions]}
         value={queuedChartId ?? config.chart}
         onChange={({ target }) => dispatchAnswer(chartQuestionId, target.value)}
       />
@@ -133,15 +142,9 @@ function VersionToInstallRow(): React.JSX.Element {
   )
 }
 
-/**
- * Fetches the list of the chart packages (.tgz) that are deployed together with this web page. The first call
- * of `listSiteCharts` also stores that list, and `useOfferedCharts` then returns it.
- */
-async function fetchSiteChartPackages(): Promise<void> {
-  // The form itself is more urgent than these extra versions, so its code loads first.
-  await waitForFormChunks()
-  const { listSiteCharts } = await import('../base/loading/packages.ts')
-  await listSiteCharts()
+/** Saved work may use a release that is no longer the newest of its minor version. */
+function useChartIdsIncluding(selectedId: string): readonly string[] {
+  return [...new Set([...useOfferedChartIds(), selectedId])].toSorted((a, b) => compareMinors(b, a))
 }
 
 /**
@@ -149,15 +152,27 @@ async function fetchSiteChartPackages(): Promise<void> {
  * loaded.
  */
 function formatVersionLabel(minor: string, loadedCatalog: Catalog, config: Config): string {
-  const version = minor === loadedCatalog.minor ? loadedCatalog.chartVersion : minor
+  const version = minor === loadedCatalog.minor ? loadedCatalog.chartVersion : formatChartVersion(minor)
   if (releaseCandidateMinors.includes(minor)) return messages.releaseCandidate(version)
   return [version, describeChartSupport(minor, config)].filter(Boolean).join(', ')
 }
 
 /** Returns an empty text if a new virtual cluster already uses the recommended version. */
-function describeVersionAdvice(config: Config) {
-  const hasRunningRelease = Boolean(config.cluster.previous)
-  if (hasRunningRelease) return describeUpgradeAdvice(config)
-  const recommendedMinor = recommendChartMinor(config)
-  return recommendedMinor === config.chart ? '' : messages.recommendedVersion(recommendedMinor)
+function describeVersionAdvice(config: Config): string {
+  if (config.cluster.previous) return describeUpgradeAdvice(config) || describeOutdatedList()
+  const recommendedId = findRecommendedChart(config)
+  if (recommendedId === null) return describeOutdatedList()
+  // Without support dates, a newer release is no reason to advise an older one.
+  const isNewerWithoutDates =
+    compareMinors(config.chart, recommendedId) > 0 && !describeChartSupport(config.chart, config)
+  if (recommendedId === config.chart || isNewerWithoutDates) return ''
+  return messages.recommendedVersion(formatChartVersion(recommendedId))
+}
+
+/** Returns an empty text unless even the newest known release has lost its support. */
+function describeOutdatedList(): string {
+  const state = getSupportStatus(listOfferedChartIds()[0] ?? '', { today: getTodayIsoDate() })?.state
+  if (state !== 'security' && state !== 'ended') return ''
+  const dates = [supportFactsDate, ...getListedCharts().flatMap(({ verified }) => verified ?? [])]
+  return messages.outdatedList(formatDisplayDate(dates.toSorted().at(-1) ?? supportFactsDate))
 }

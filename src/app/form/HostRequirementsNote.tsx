@@ -1,11 +1,5 @@
 import { useEffect, useState } from 'react'
-import {
-  diffValues,
-  isChartPackageId,
-  listHostPermissions,
-  type DerivedView,
-  type Edit,
-} from '../../core/index.ts'
+import { diffValues, listHostPermissions, type DerivedView, type Edit } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { loadBuiltInOrPackagedChart } from '../base/loading/chart-version.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
@@ -95,11 +89,10 @@ function usePermissionSentence(turnOffEdits: readonly Edit[]): string {
  * The text includes all boolean overrides, because one switch can change the sentence of another. For
  * example, if two settings need the same permission and both are on, neither of them adds it.
  */
-function buildCacheKey({ config, view, areOutputsReady }: WizardState): string | null {
+function buildCacheKey({ config, catalog, view, areOutputsReady }: WizardState): string | null {
   // An uploaded chart package (.tgz) gets no sentences. It is rendered asynchronously in a worker, so we
   // cannot get the manifests with the setting off right away.
-  const isChartPackage = isChartPackageId(config.chart)
-  if (!areOutputsReady || isChartPackage || view.manifests.length === 0) return null
+  if (!areOutputsReady || catalog.userChart || view.manifests.length === 0) return null
   const knownKey = cacheKeysByView.get(view)
   if (knownKey !== undefined) return knownKey
 

@@ -9,6 +9,7 @@ import { messages } from './file-messages.ts'
 import { type ListedRelease, parseHelmList } from './helm-list.ts'
 import type { ParsedImport } from './open-release.ts'
 import { showClusters } from './show-clusters.ts'
+import { loadChartList } from '../base/loading/site-charts.ts'
 
 // The state of the view "Open existing": the text that the user pasted or dropped, the result of parsing it,
 // and the user's answers to what the text leaves open. To "open" a release means to load its values into the
@@ -188,6 +189,7 @@ async function parseInput(state: ImportState): Promise<Partial<ParseState>> {
     return { parsedRelease: { ...parsedRelease, chartMinor: state.chartMinor ?? parsedRelease.chartMinor } }
 
   const { importText } = await import('../../core/exchange/import/import-text.ts')
+  await loadChartList()
   const options = toImportOptions(state)
   // The first attempt shows which chart version fits the values. If the parser assumed a different version,
   // the text is parsed again.

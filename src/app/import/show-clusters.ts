@@ -3,12 +3,14 @@ import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 import { navigate } from '../base/routing/route.ts'
 import { noClusters, useClusters } from '../base/state/clusters.ts'
 import { getTodayIsoDate } from '../base/text/dates.ts'
+import { loadChartList } from '../base/loading/site-charts.ts'
 
 /** Finds the virtual clusters in files. The table opens at once, and fills as they are read. */
 export async function showClusters(folderOrZipName: string, files: readonly NamedFile[]): Promise<void> {
   useClusters.setState({ ...noClusters, folderOrZipName, files })
   navigate('clusters')
   const { assessClusters } = await import('../../repositories/upgrades/assess-clusters.ts')
+  await loadChartList()
   const areFilesStillOpen = (): boolean => useClusters.getState().files === files
   await assessClusters(files, {
     today: getTodayIsoDate(),

@@ -9,6 +9,8 @@ import { getWizardState } from '../base/state/store.ts'
 import { openConfiguration } from '../import/open-release.ts'
 import { messages } from './messages.ts'
 import styles from './OpenExisting.module.css'
+import { applyReplacingPackages } from '../base/loading/site-charts.ts'
+import { reportLoadFailure } from '../base/loading/load-failure.ts'
 
 // The list of drafts in the view "Open existing". A draft is earlier work that is saved in this browser.
 
@@ -83,14 +85,19 @@ function DraftRow({ draft, timeFormat, onDelete }: DraftRowProps): React.JSX.Ele
       >
         {messages.deleteButton()}
       </Button>
-      <Button size="small" aria-label={messages.openDraftLabel(releaseName)} onClick={() => openDraft(draft)}>
+      <Button
+        size="small"
+        aria-label={messages.openDraftLabel(releaseName)}
+        onClick={() => void openDraft(draft).catch(reportLoadFailure)}
+      >
         {messages.openButton()}
       </Button>
     </li>
   )
 }
 
-function openDraft({ config }: Draft): void {
+async function openDraft(draft: Draft): Promise<void> {
+  const config = await applyReplacingPackages(draft.config)
   const isAlreadyOpen = isSameConfig(config, getWizardState().config)
   if (isAlreadyOpen) {
     navigate('start')

@@ -1,5 +1,6 @@
 import type { ImportNote, ImportNoteKind } from '../../core/exchange/import/index.ts'
 import { t } from '../../i18n/index.ts'
+import { formatChartVersion } from '../../core/index.ts'
 
 // An import produces a note for each setting that was unknown, left out, changed or moved. This file groups
 // the notes for display.
@@ -18,7 +19,7 @@ type GroupHeading = Omit<NoteGroup, 'notes'>
 const listGroupHeadings = (chartMinor: string): readonly GroupHeading[] => [
   {
     kind: 'unknown',
-    title: t`Unknown to chart ${chartMinor}`,
+    title: t`Unknown to chart ${formatChartVersion(chartMinor)}`,
     explanation: t`They stay in the values file and are reported as findings.`,
   },
   {

@@ -9,6 +9,7 @@ import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { reparseImport, findMinorOfExactVersion } from '../import/import-session.ts'
 import type { ParsedImport, EnteredReleaseDetails } from '../import/open-release.ts'
 import { messages } from './messages.ts'
+import { listOfferedChartIds, resolveVersion } from '../../core/chart/releases/resolve-version.ts'
 
 // Holds and validates the fields of the form that asks for what an imported text does not say about its
 // release: the chart version, the name, the namespace and the installer. The user can then open the text as a
@@ -134,7 +135,7 @@ function createFormSchema(imported: ImportedRelease) {
   const isVersionKnown = hasReliableVersion(imported)
   const isAcceptedVersion = (text: string): boolean => isVersionKnown || parseChartVersion(text) !== null
   const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
-  const newestMinor = chartMinorsNewestFirst[0] ?? ''
+  const newestMinor = resolveVersion(listOfferedChartIds()[0] ?? '').minor
   return z.object({
     version: z
       .string()
@@ -148,6 +149,7 @@ function createFormSchema(imported: ImportedRelease) {
 /** Returns null unless the text is a version of a supported chart minor. */
 function parseChartVersion(text: string): EnteredVersion | null {
   const { chartMinor = '', patchSuffix } = chartVersionPattern.exec(text.trim())?.groups ?? {}
-  if (!chartMinorsNewestFirst.includes(chartMinor)) return null
-  return { chartMinor, exactChartVersion: patchSuffix ? `${chartMinor}${patchSuffix}` : undefined }
+  const version = chartMinor + (patchSuffix ?? '')
+  const { id } = resolveVersion(version)
+  return id === null ? null : { chartMinor: id, exactChartVersion: patchSuffix ? version : undefined }
 }

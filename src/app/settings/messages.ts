@@ -1,4 +1,5 @@
 import { t } from '../../i18n/index.ts'
+import { formatChartVersion } from '../../core/index.ts'
 
 // The texts of the view "All settings", with one group for each of its parts.
 
@@ -41,7 +42,7 @@ export const settingDetailMessages = {
   childListLabel: (sectionKey: string | undefined) =>
     sectionKey === undefined ? t`Top-level settings` : t`Settings in ${sectionKey}`,
   rejectedByChart: (chartMinor: string) =>
-    t`The schema of chart ${chartMinor} still has this setting, but the chart fails to render if it is set.`,
+    t`The schema of chart ${formatChartVersion(chartMinor)} still has this setting, but the chart fails to render if it is set.`,
   /** `<path></path>` is replaced by the path of the list or map. */
   chooseOrAddEntry: () => t`Each entry of <path></path> has this setting. Choose or add an entry to set it.`,
   changed: () => t`changed`,
@@ -75,7 +76,7 @@ export const settingEntryMessages = {
 export const absentSettingMessages = {
   /** `versionRange` is a text such as "in versions 0.20 to 0.32". */
   onlyInOtherVersions: (chartMinor: string, versionRange: string) =>
-    t`Chart ${chartMinor} does not have this setting. It exists ${versionRange}.`,
+    t`Chart ${formatChartVersion(chartMinor)} does not have this setting. It exists ${versionRange}.`,
   inNoVersion: () => t`No supported chart version has this setting.`,
   didYouMean: (key: string) => t`Did you mean <link>${key}</link>?`,
   removeFromValues: () => t`Remove it from the values`,

@@ -4,6 +4,7 @@ import {
   resolveInstaller,
   installerTraitsById,
   listActionableFindings,
+  formatChartVersion,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { wizardStepOutlines } from '../../wizard/steps/index.ts'
@@ -115,8 +116,8 @@ function summariseStartStep(changeRows: readonly ChangeRow[], state: WizardState
   const { release, chart: newChart, cluster } = state.config
   if (cluster.previous) {
     const runningChart = cluster.previous.chart
-    if (runningChart === newChart) return t`${release.name}, ${runningChart}`
-    return t`${release.name}, ${runningChart} to ${newChart}`
+    if (runningChart === newChart) return t`${release.name}, ${formatChartVersion(runningChart)}`
+    return t`${release.name}, ${formatChartVersion(runningChart)} to ${formatChartVersion(newChart)}`
   }
   const summary = summariseChangesOrSettings('start', changeRows, state)
   if (!isEditedVariantOfStartingPoint(state)) return summary

@@ -5,6 +5,7 @@ import {
   pickStatedReleaseFields,
   resolveInstaller,
   type DerivedView,
+  formatChartVersion,
 } from '../../core/index.ts'
 import { initialConfig } from '../base/state/initial-config.ts'
 import { getWizardState } from '../base/state/store.ts'
@@ -37,7 +38,8 @@ export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: U
     values: hasValuesFile ? config.overrides : null,
     valuesFileNames: ['values.yaml'],
     release: { ...pickStatedReleaseFields(config), ...nonEmptyNames },
-    chartVersion: runningRelease?.version ?? runningRelease?.chart,
+    chartVersion:
+      runningRelease?.version ?? (runningRelease ? formatChartVersion(runningRelease.chart) : undefined),
     ...(canUseView && { valuesAnalysis: pickValuesAnalysis(view) }),
     installer: isInstallerAssumed(config) ? null : resolveInstaller(config),
     ...(symptomId !== null && { symptomChoiceId: symptomId }),

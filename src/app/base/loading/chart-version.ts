@@ -8,16 +8,7 @@ export async function loadBuiltInOrPackagedChart(
   chartId: string,
   runningChartId = chartId,
 ): Promise<LoadedChart | null> {
-  const { loadIntermediateCharts, loadChartOfMinor } = await import('../../../core/chart/load-version.ts')
-  if (!isChartPackageId(chartId)) return loadChartOfMinor(chartId, runningChartId)
-
-  const { loadPackagedChart } = await import('./packages.ts')
-  const packagedChart = await loadPackagedChart(chartId)
-  const isUpgrade = runningChartId !== chartId
-  if (!packagedChart || !isUpgrade) return packagedChart
-  return {
-    ...packagedChart,
-    runningChart: await loadBuiltInOrPackagedChart(runningChartId),
-    intermediateCharts: await loadIntermediateCharts(runningChartId, chartId),
-  }
+  if ([chartId, runningChartId].some(isChartPackageId))
+    return (await import('./packages.ts')).loadChartWithPackages(chartId, runningChartId)
+  return (await import('../../../core/chart/load-version.ts')).loadChartOfMinor(chartId, runningChartId)
 }

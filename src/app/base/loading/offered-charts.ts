@@ -1,8 +1,8 @@
 import { create } from 'zustand'
 import { t } from '../../../i18n/index.ts'
 
-// Besides its built-in charts, the page offers chart packages (.tgz) that the user opens or that are deployed
-// with the site. The code that reads packages is loaded late. This file has what the page needs before that:
+// Besides the charts of the site, the page offers chart packages (.tgz) that the user opens.
+// The code that reads packages is loaded late. This file has what the page needs before that:
 // the entries in the version list, the callback for finished renderings, and the messages.
 
 interface OfferedChart {
@@ -17,7 +17,7 @@ interface SettingChangeCounts {
   readonly changed: number
 }
 
-/** The charts that the version list offers besides the built-in ones. */
+/** The charts that the version list offers besides those of the site. */
 export const useOfferedCharts = create<readonly OfferedChart[]>()(() => [])
 
 /** Adds charts to the top of the version list. */

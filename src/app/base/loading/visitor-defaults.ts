@@ -43,17 +43,11 @@ function readEmbeddedDefaults(): VisitorDefaults | null {
   return json ? (JSON.parse(json) as VisitorDefaults) : null
 }
 
-/** The embedded values file; null if there is none for the default chart version. */
-let embeddedValuesFile: string | null = null
+let embeddedDefaults: VisitorDefaults | null = null
 
-/**
- * Sets the initial config and its check results. Both are taken from the embedded JSON if that JSON is for
- * the default chart version. Otherwise, the config is computed.
- */
+/** Sets the initial config and its check results from the embedded JSON. Without it, computes the config. */
 export async function initialiseVisitorDefaults(defaults = readEmbeddedDefaults()): Promise<void> {
-  const embeddedConfigFields = defaults?.values
-  const isForDefaultChart = embeddedConfigFields?.chart === initialConfig.chart
-  embeddedValuesFile = isForDefaultChart ? (defaults?.file ?? null) : null
+  embeddedDefaults = defaults
 
   // The HTML from the build shows the check results, and React's first render must match that HTML. So the
   // results are always stored, even if they are wrong for this visit.
@@ -61,11 +55,9 @@ export async function initialiseVisitorDefaults(defaults = readEmbeddedDefaults(
   setPrecomputedResults(checkResults)
   // Discarding does not delete the stored results. It sets a flag that hides them, and React reads that flag
   // only after the first render.
-  if (!isForDefaultChart || areResultsMarkedAsDoubtful()) discardPrecomputedResults()
+  if (!defaults || areResultsMarkedAsDoubtful()) discardPrecomputedResults()
 
-  const configFields = isForDefaultChart
-    ? embeddedConfigFields
-    : await computeDefaultConfigFields(initialConfig)
+  const configFields = defaults?.values ?? (await computeDefaultConfigFields(initialConfig))
   setInitialConfig({ ...initialConfig, ...configFields })
 }
 
@@ -83,6 +75,6 @@ function areResultsMarkedAsDoubtful(): boolean {
  */
 export function getValuesFileWhileLoading(config: Config): string {
   const isUnedited = config === initialConfig
-  if (isUnedited && embeddedValuesFile) return embeddedValuesFile
+  if (isUnedited && embeddedDefaults?.values.chart === config.chart) return embeddedDefaults.file
   return config.text
 }

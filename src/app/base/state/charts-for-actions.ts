@@ -1,4 +1,4 @@
-import { type Catalog, isChartPackageId, type LoadedChart, type Config } from '../../../core/index.ts'
+import { type Catalog, type LoadedChart, type Config } from '../../../core/index.ts'
 import type { ActionEnvironment } from '../../../wizard/actions/question-input.ts'
 import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 import { getWizardState, renderConfigManifests } from './store.ts'
@@ -42,7 +42,7 @@ const manifestsByConfig = new WeakMap<Config, Manifests>()
 export function getConfigManifests(config: Config): Manifests {
   const state = getWizardState()
   // A chart package renders asynchronously in a worker, so the manifests that are shown now are used instead.
-  if (isChartPackageId(config.chart)) return state.view.manifests
+  if (getChartCatalog(config.chart).userChart) return state.view.manifests
   // After an edit in a field, the page updates the manifests one frame later than the config. Until then, the
   // edit is "pending", and the shown manifests are outdated.
   const isEditPending = Boolean(state.stateBeforePendingEdit)

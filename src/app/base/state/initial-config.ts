@@ -1,5 +1,4 @@
 import {
-  adviseVersion,
   type StatedClusterFacts,
   type Config,
   defaultConfig,
@@ -10,10 +9,9 @@ import {
   installerTraitsById,
 } from '../../../core/index.ts'
 import { parseStoredObject, readLocalStorage } from './storage.ts'
-import { getTodayIsoDate } from '../text/dates.ts'
 
 // The config with which the page starts if there is no draft or link. Unlike the constant `defaultConfig`, it
-// has the chart version that is recommended today, and the installer of the user's last visit.
+// gets the installer of the user's last visit, and today's chart (`apply-chart-list.ts`).
 
 export const exportOptionsStorageKey = 'vcluster-wizard.export'
 
@@ -26,7 +24,6 @@ export const toLegacyInstallerId = (id: string): string =>
 
 export let initialConfig: Config = {
   ...defaultConfig,
-  chart: adviseVersion({ today: getTodayIsoDate() }).minor,
   cluster: { ...defaultConfig.cluster, ...readLastUsedInstaller() },
 }
 

@@ -15,3 +15,10 @@ export function setRestoredConfigInfo(info: RestoredConfigInfo | null): void {
   const shouldReplaceState = true
   useRestoredConfigInfo.setState(info, shouldReplaceState)
 }
+
+/** False if the configuration comes from saved work, a link or a file, and so has a version of its own. */
+export let isNewConfig = true
+
+export function setIsNewConfig(isNew: boolean): void {
+  isNewConfig = isNew
+}

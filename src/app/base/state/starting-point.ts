@@ -3,7 +3,7 @@ import { t } from '../../../i18n/index.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { dispatch } from './dispatch.ts'
 import { notify } from './notices.ts'
-import { setRestoredConfigInfo } from './restored-config.ts'
+import { setIsNewConfig, setRestoredConfigInfo } from './restored-config.ts'
 import { removeUndoStepsFromStorage } from './tab-state.ts'
 import { initialConfig } from './initial-config.ts'
 
@@ -29,6 +29,7 @@ export function applyTeamStartingPoint({ title, values }: TeamStartingPoint): vo
  */
 export function startOver(): void {
   setRestoredConfigInfo(null)
+  setIsNewConfig(true)
   discardFormInputs()
   // This type of action applies the patch exactly as given, without adapting related settings.
   dispatch(

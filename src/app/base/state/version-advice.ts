@@ -5,10 +5,12 @@ import {
   type SupportStatus,
   getSupportStatus,
   type Config,
+  formatChartVersion,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { formatDisplayDate } from '../../../i18n/dates.ts'
 import { getTodayIsoDate } from '../text/dates.ts'
+import { resolveVersion } from '../../../core/chart/releases/resolve-version.ts'
 
 // Recommends a chart version from the vendor's support dates, and describes how long a version is supported.
 
@@ -41,26 +43,34 @@ function describeSupport({ state, until }: SupportStatus): string {
 export function describeChartSupport(minor: string, config: Config): string | null {
   const support = getSupportStatus(minor, buildSupportQuery(config))
   if (!support) return null
-  if (minor === recommendChartMinor(config)) return t`recommended, ${describeSupport(support)}`
+  if (minor === findRecommendedChart(config)) return t`recommended, ${describeSupport(support)}`
   const isAlreadyRunning = Boolean(config.cluster.previous)
   if (isAlreadyRunning && isOnlyForNewClusters(minor)) return t`for new clusters`
   return describeSupport(support)
 }
 
 /**
- * The minor version that the page recommends today. A running virtual cluster is never advised to upgrade to
+ * The ID of the chart with the best support today. A running virtual cluster is never advised to upgrade to
  * a version that is only for new ones, but it may stay on such a version.
  */
 export function recommendChartMinor(config: Config): string {
   const { previous: runningRelease } = config.cluster
   if (runningRelease && isOnlyForNewClusters(runningRelease.chart)) return runningRelease.chart
   const isNewCluster = !runningRelease
-  return adviseVersion(buildSupportQuery(config), { isNewCluster }).minor
+  const { minor } = adviseVersion(buildSupportQuery(config), { isNewCluster })
+  return resolveVersion(minor).id ?? minor
+}
+
+/** Returns null if even the best version has no support. */
+export function findRecommendedChart(config: Config): string | null {
+  const chartId = recommendChartMinor(config)
+  const state = getSupportStatus(chartId, buildSupportQuery(config))?.state
+  return state === 'supported' || state === 'ending' ? chartId : null
 }
 
 /** The sentence that names the recommended version for running virtual clusters. */
 export const formatRecommendedMinor = (minor: string): string =>
-  t`vCluster recommends ${minor} for running clusters.`
+  t`vCluster recommends ${formatChartVersion(minor)} for running clusters.`
 
 /**
  * Returns the recommendation for a running virtual cluster, with a warning if the chosen version is only for
@@ -72,7 +82,7 @@ export function describeUpgradeAdvice(config: Config): string {
   // A version for new clusters is recommended only to a virtual cluster that already runs that version.
   const runsVersionForNewClusters = isOnlyForNewClusters(recommendedMinor)
   if (runsVersionForNewClusters) return ''
-  const advice = formatRecommendedMinor(recommendedMinor)
+  const advice = findRecommendedChart(config) ? formatRecommendedMinor(recommendedMinor) : ''
   if (!isOnlyForNewClusters(config.chart)) return advice
-  return `${advice} ${t`Test the upgrade to ${config.chart} on a copy first.`}`
+  return `${advice} ${t`Test the upgrade to ${formatChartVersion(config.chart)} on a copy first.`}`.trim()
 }

@@ -1,4 +1,4 @@
-import { isObject, type Json, isSameJson, type Config } from '../../../core/index.ts'
+import { isObject, type Json, isSameJson, type Config, formatChartVersion } from '../../../core/index.ts'
 import { pluralSuffix, t } from '../../../i18n/index.ts'
 import { getWizardState } from '../state/store.ts'
 
@@ -17,7 +17,7 @@ export function formatSettingCount(values: Json): string {
 
 /** Describes a configuration in one line: `my-vcluster in team-a, chart 0.36, 12 settings`. */
 export const describeConfig = ({ release, chart, overrides }: Config): string =>
-  t`${release.name} in ${release.namespace}, chart ${chart}, ${formatSettingCount(overrides)}`
+  t`${release.name} in ${release.namespace}, chart ${formatChartVersion(chart)}, ${formatSettingCount(overrides)}`
 
 /** Matches a run of characters that are unsafe in a file name, such as `: ` in `a: b`. */
 const unsafeCharactersPattern = /[^\w.-]+/g

@@ -137,7 +137,7 @@ function streamTracesAndMarkers({
     release: config.release,
     kubeVersion: config.cluster.kubeVersion ?? defaultKubeVersion,
   }
-  // A chart package is traced in a worker of its own, and a built-in chart here in the page.
+  // The user's package is traced in a worker of its own, and any other chart here in the page.
   const traceInWorker = remoteTracers.get(loadedChart.chart)
   if (traceInWorker) return traceInWorker(input)
   return streamTraceProgress({ ...loadedChart, catalog: getCatalogToInstall(config, catalog) }, input)

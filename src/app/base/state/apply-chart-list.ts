@@ -1,0 +1,47 @@
+import { chooseStartingChart } from '../../../core/chart/releases/starting-chart.ts'
+import { loadCatalog } from '../../../core/index.ts'
+import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
+import { applyReplacingPackages, loadChartList } from '../loading/site-charts.ts'
+import { computeDefaultConfigFields } from '../loading/visitor-defaults.ts'
+import { findUneditedLink } from '../routing/received-link.ts'
+import { getTodayIsoDate } from '../text/dates.ts'
+import { isSameConfig } from '../text/describe-config.ts'
+import { dispatchAnswer } from './dispatch.ts'
+import { initialConfig, setInitialConfig } from './initial-config.ts'
+import { isNewConfig, useRestoredConfigInfo } from './restored-config.ts'
+import { getWizardState, showConfig } from './wizard-state.ts'
+
+// The first step is prerendered with the chart that was best on the day of the build. Before the first check,
+// the page moves to the chart that is best today. Saved work and links keep their version.
+
+export async function applyChartList(): Promise<void> {
+  await loadChartList()
+  await updateStartingChart()
+  const { config } = getWizardState()
+  if (findUneditedLink(config)) return
+  const resolvedConfig = await applyReplacingPackages(config)
+  const catalog = resolvedConfig === config ? null : await loadCatalog(resolvedConfig.chart)
+  const state = getWizardState()
+  if (catalog && state.config === config) showConfig(resolvedConfig, catalog, state)
+}
+
+async function updateStartingChart(): Promise<void> {
+  const chart = chooseStartingChart(getTodayIsoDate())
+  if (chart === initialConfig.chart) return
+  discardPrecomputedResults()
+  const catalog = await loadCatalog(chart)
+  if (!catalog) return
+  const fields = await computeDefaultConfigFields({ ...initialConfig, chart })
+  const oldConfig = initialConfig
+  setInitialConfig({ ...oldConfig, ...fields })
+
+  const state = getWizardState()
+  const { config } = state
+  if (useRestoredConfigInfo.getState()) {
+    // Work that equals the initial config is not saved. A copy is compared with the new one.
+    if (isSameConfig(config, oldConfig)) showConfig({ ...config }, state.catalog, state)
+  } else if (isNewConfig && config.chart === oldConfig.chart) {
+    if (isSameConfig(config, oldConfig)) showConfig(initialConfig, catalog, state)
+    else dispatchAnswer('chart', chart)
+  }
+}
