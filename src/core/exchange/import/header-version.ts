@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { compareMinors } from '../../text/formats/minor.ts'
 import { parseVersion, compareVersions } from '../../text/go/semver.ts'
 import { type ImportedRelease, createCautionNote } from './result.ts'
+import { describeMissingChart, parseExactChartVersion } from './chart-version-in-text.ts'
 
 // A values file that is downloaded from the wizard starts with a comment that names its chart version.
 // `helm upgrade` does not update that header, so any other source of a version wins, and output that relies
@@ -30,6 +31,13 @@ export function keepHeaderVersionUnlessOutdated(release: ImportedRelease): Impor
 
 /** Removes the chart version if it comes from the header. */
 export function dropHeaderVersion<Release extends ImportedRelease>(release: Release): Release {
+  // Any other source of a missing version gives a range, or sets `exactChartVersion` too.
+  const { missingChartVersion = null, exactChartVersion } = release
+  const headerVersion = exactChartVersion === null ? parseExactChartVersion(missingChartVersion) : null
+  if (headerVersion !== null) {
+    const notes = release.notes.filter(({ message }) => message !== describeMissingChart(headerVersion))
+    return { ...release, missingChartVersion: undefined, notes }
+  }
   return release.declaredChart?.isFromHeader ? removeChartVersion(release) : release
 }
 

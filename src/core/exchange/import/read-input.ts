@@ -63,7 +63,8 @@ async function applyFileHeader(
   const { version, name, namespace } = header
   const headerMinor = resolveVersion(version).id
   const isTooOld = headerMinor === null && !isNewerThanRules(version)
-  const hasOtherVersionSource = importedRelease.declaredChart !== null
+  const hasOtherVersionSource =
+    importedRelease.declaredChart !== null || importedRelease.missingChartVersion !== undefined
   const isFromLegacyFormat = importedRelease.convertedFromDistro !== null
   // The header is ignored as a whole, including its names, if it names too old a chart, or if the text has
   // a better source for its version.

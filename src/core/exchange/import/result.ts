@@ -187,7 +187,7 @@ export interface ImportedRelease {
   /** The minor version of a range that is not supported: `0.19` for `0.19.*`. */
   readonly unsupportedMinor?: string
   /** The version in the text or its header, if it is newer than the built-in charts and has no package. */
-  readonly missingChartVersion?: string
+  readonly missingChartVersion?: string | undefined
   /** Null if the text names no chart version, or one that is not supported. */
   readonly declaredChart: ChartVersionInText | null
   /**
