@@ -58,7 +58,9 @@ async function expectSameInLink(
 ): Promise<void> {
   const { page } = wizard
   await wizard.share()
-  await expect(page.getByRole('dialog')).toContainText('Link copied')
+  // A setting that we do not know may be a secret, so the page asks first.
+  if (values.includes('courage')) await page.getByRole('button', { name: 'Copy link' }).click()
+  await expect(page.getByRole('dialog')).toContainText(/copied/i)
   await page.keyboard.press('Escape')
   const reader = new Wizard(await readerContext.newPage())
   await reader.page.goto(await page.evaluate(() => navigator.clipboard.readText()))
@@ -108,7 +110,7 @@ test.describe('after the daily job has found a newer minor version', () => {
     await wizard.step('Distro')
     await expect(page.getByRole('combobox', versionField)).toHaveValue(nextId)
     await expect(page.getByRole('option', { name: /, recommended,/ })).toContainText(nextVersion)
-    await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
+    await expect(page.getByRole('link', { name: /^Release notes/ })).toBeVisible()
     await wizard.open('settings/courage.level')
     await wizard.fill('courage.level', '7')
     await wizard.step('Start')

@@ -8,10 +8,12 @@ import {
   formatChartVersion,
   compareMinors,
   getSupportStatus,
+  supportFactsDate,
+  toMinor,
+  type Finding,
 } from '../../core/index.ts'
 import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
 import { getListedCharts } from '../../core/chart/releases/chart-source.ts'
-import { supportFactsDate } from '../../core/chart/facts/support.ts'
 import { formatDisplayDate } from '../../i18n/dates.ts'
 import { t } from '../../i18n/index.ts'
 import { SelectInput } from '../../ui/Field.tsx'
@@ -106,6 +108,10 @@ function VersionToInstallRow(): React.JSX.Element {
   const endOfLifeFindings = useDeepEqualSelector(({ view }) =>
     view.findings.filter(({ rule, severity }) => rule === 'version-eol' && severity !== 'info'),
   )
+  const newerChartFinding = useDeepEqualSelector(({ view }) =>
+    view.findings.find(({ rule }) => rule === 'chart-newer-than-rules'),
+  )
+  const advice = describeVersionAdvice(config)
   const siteChartIds = useChartIdsIncluding(config.chart).filter(
     (id) => !chartPackages.some((chart) => chart.id === id),
   )
@@ -128,7 +134,7 @@ function VersionToInstallRow(): React.JSX.Element {
           <FindingCards id={findingsId} findings={endOfLifeFindings} />
         </>
       }
-      note={describeVersionAdvice(config)}
+      note={newerChartFinding ? <NewerChartNote advice={advice} finding={newerChartFinding} /> : advice}
     >
       <SelectInput
         id={selectId}
@@ -139,6 +145,24 @@ function VersionToInstallRow(): React.JSX.Element {
         onChange={({ target }) => dispatchAnswer(chartQuestionId, target.value)}
       />
     </LabelledRow>
+  )
+}
+
+function NewerChartNote({
+  advice,
+  finding,
+}: {
+  readonly advice: string
+  readonly finding: Finding
+}): React.JSX.Element {
+  const version = useWizard(({ config }) => toMinor(config.chart))
+  return (
+    <span>
+      {advice} {finding.message}{' '}
+      <a href={finding.docs?.[0]} target="_blank" rel="noreferrer">
+        {t`Release notes:`} {version}
+      </a>
+    </span>
   )
 }
 

@@ -6,10 +6,10 @@ import { computeDefaultConfigFields } from '../loading/visitor-defaults.ts'
 import { findUneditedLink } from '../routing/received-link.ts'
 import { getTodayIsoDate } from '../text/dates.ts'
 import { isSameConfig } from '../text/describe-config.ts'
-import { dispatchAnswer } from './dispatch.ts'
+import { dispatchAnswer, replaceStartingConfig } from './dispatch.ts'
 import { initialConfig, setInitialConfig } from './initial-config.ts'
 import { isNewConfig, useRestoredConfigInfo } from './restored-config.ts'
-import { getWizardState, showConfig } from './wizard-state.ts'
+import { getWizardState } from './store.ts'
 
 // The first step is prerendered with the chart that was best on the day of the build. Before the first check,
 // the page moves to the chart that is best today. Saved work and links keep their version.
@@ -21,8 +21,7 @@ export async function applyChartList(): Promise<void> {
   if (findUneditedLink(config)) return
   const resolvedConfig = await applyReplacingPackages(config)
   const catalog = resolvedConfig === config ? null : await loadCatalog(resolvedConfig.chart)
-  const state = getWizardState()
-  if (catalog && state.config === config) showConfig(resolvedConfig, catalog, state)
+  if (catalog && getWizardState().config === config) replaceStartingConfig(resolvedConfig, catalog)
 }
 
 async function updateStartingChart(): Promise<void> {
@@ -39,9 +38,9 @@ async function updateStartingChart(): Promise<void> {
   const { config } = state
   if (useRestoredConfigInfo.getState()) {
     // Work that equals the initial config is not saved. A copy is compared with the new one.
-    if (isSameConfig(config, oldConfig)) showConfig({ ...config }, state.catalog, state)
+    if (isSameConfig(config, oldConfig)) replaceStartingConfig({ ...config }, state.catalog)
   } else if (isNewConfig && config.chart === oldConfig.chart) {
-    if (isSameConfig(config, oldConfig)) showConfig(initialConfig, catalog, state)
+    if (isSameConfig(config, oldConfig)) replaceStartingConfig(initialConfig, catalog)
     else dispatchAnswer('chart', chart)
   }
 }

@@ -156,6 +156,11 @@ export async function initialiseState(
   })
 }
 
+/** Moves to another chart before the first check. Queued actions stay, and there is no undo step. */
+export function replaceStartingConfig(config: Config, catalog: Catalog): void {
+  showConfig(config, catalog, getWizardState())
+}
+
 export async function loadActionsModule(): Promise<void> {
   loadedActionsModule = await import('../../../wizard/actions/perform.ts')
 }
