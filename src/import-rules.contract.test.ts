@@ -478,6 +478,7 @@ const entryPoints = new Set([
   'repositories/upgrades/step-file.ts',
   'repositories/upgrades/assess-clusters.ts',
   'repositories/upgrades/unzip.ts',
+  'repositories/upgrades/upgrade-targets.ts',
 ])
 
 const isCore = (file: string): boolean => file.startsWith('core/')

@@ -49,7 +49,12 @@ export {
   formatNextStep,
   formatSupportStatus,
 } from './upgrades/table-texts.ts'
-export { type ChangedFile, formatPullRequestComment, truncateToCommentLimit } from './upgrades/markdown.ts'
+export {
+  type ChangedFile,
+  formatMarkdownListItem,
+  formatPullRequestComment,
+  truncateToCommentLimit,
+} from './upgrades/markdown.ts'
 export type { Hunk } from './upgrades/diff-hunks.ts'
 export {
   computeFilesForReadyUpgrades,

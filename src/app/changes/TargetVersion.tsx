@@ -7,6 +7,7 @@ import {
   isLaterPatchOfSameMinor,
   type RunningReleaseState,
   type Config,
+  toMinor,
 } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
@@ -20,7 +21,6 @@ import {
 } from '../base/state/version-advice.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
-import { toMinor } from '../../core/text/formats/minor.ts'
 import { listOfferedChartIds, resolveVersion } from '../../core/chart/releases/resolve-version.ts'
 import { findLaterListedPatch } from '../../repositories/upgrades/upgrade-targets.ts'
 

@@ -1,14 +1,13 @@
 import { useId } from 'react'
 import { useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
-import { type RunningReleaseState, parseKubeVersion } from '../../core/index.ts'
+import { type RunningReleaseState, parseKubeVersion, toMinor } from '../../core/index.ts'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { TextInput } from '../../ui/Field.tsx'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from './UpgradePane.module.css'
-import { toMinor } from '../../core/text/formats/minor.ts'
 
 // Questions that appear above an upgrade plan if the plan depends on a fact that the page does not know.
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { adviseVersion, isOnlyForNewClusters, compareMinors } from '../../core/index.ts'
+import { adviseVersion, isOnlyForNewClusters, compareMinors, toMinor } from '../../core/index.ts'
 import {
   formatFileCounts,
   computeFilesForReadyUpgrades,
@@ -20,7 +20,6 @@ import { messages } from './messages.ts'
 import { ClusterSources } from './ClusterSources.tsx'
 import { useClustersInFilesOrRunning } from './use-cluster-rows.ts'
 import { getTodayIsoDate } from '../base/text/dates.ts'
-import { toMinor } from '../../core/text/formats/minor.ts'
 import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
 
 // The page that lists the virtual clusters found in the user's files or on the host cluster. It shows what

@@ -1,6 +1,6 @@
 import type { ChangeEffect, ChangedValueRow } from '../../core/cluster/changes/index.ts'
 import { formatPath } from '../../core/index.ts'
-import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
+import { formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
 import {
   type ClusterDifference,
   describeInstallerChange,
@@ -8,6 +8,7 @@ import {
   type ImportProblem,
   getUncheckedFieldsTitle,
   type RepositoryDifference,
+  formatMarkdownListItem,
 } from '../../repositories/index.ts'
 import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { toEffectJson, toInstallerReportJson } from './json.ts'
@@ -68,7 +69,7 @@ const textStyle: ReportStyle = {
 const markdownStyle: ReportStyle = {
   headingPrefix: '### ',
   afterSectionTitle: '\n\n',
-  formatListItem: (text) => `- ${escapeMarkdownText(text)}`,
+  formatListItem: formatMarkdownListItem,
   formatTable: (tableRows) =>
     [
       formatMarkdownTableRow(columnTitles),

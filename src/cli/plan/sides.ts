@@ -74,9 +74,14 @@ export async function readSide(
   for (const pathOrText of pathsOrTexts) sources.push(await readPathOrText(io, pathOrText))
 
   const importResult = await importSources(io, sources, conversionMinor)
-  const importedRelease = printRemarksAndGetRelease(io, sources, importResult)
-  if (!importedRelease) return null
-  return { ...importedRelease, file: getInstallerFileText(importedRelease, sources), sources }
+  // A plan never uses an older chart for a missing package, as the usual remark says. `loadChange` has its own.
+  printRemarksAndGetRelease(
+    io,
+    sources,
+    importResult.ok ? { ...importResult, missingChartVersion: '' } : importResult,
+  )
+  if (!importResult.ok) return null
+  return { ...importResult, file: getInstallerFileText(importResult, sources), sources }
 }
 
 async function importSources(

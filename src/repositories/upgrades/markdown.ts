@@ -139,7 +139,15 @@ function formatSummary(change: PlannedChange, notes: readonly string[]): string 
 }
 
 function formatList(items: readonly string[]): string {
-  return items.map((item) => `- ${escapeMarkdownText(item)}`).join('\n')
+  return items.map(formatMarkdownListItem).join('\n')
+}
+
+const finalReleaseNotesUrlPattern = / (https:\/\/github\.com\/loft-sh\/vcluster\/releases\/tag\/v[\w.-]+)$/
+
+/** Escaping disables all links. Only one to vCluster's release notes stays. */
+export function formatMarkdownListItem(item: string): string {
+  const [text = '', url] = item.split(finalReleaseNotesUrlPattern)
+  return `- ${escapeMarkdownText(text)}${url ? ` ${url}` : ''}`
 }
 
 function formatSettingsTable(change: PlannedChange, rows: readonly ChangedValueRow[]): string {
