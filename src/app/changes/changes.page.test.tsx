@@ -118,10 +118,9 @@ async function openRunning(chart: string, values: JsonObject) {
   return { ...page, choose: (minor: string) => page.user.selectOptions(target, minor) }
 }
 
-test('Changes and the findings recommend the same version, and never one for new clusters', async () => {
+test('Changes and the findings suggest the same version, and never one for new clusters', async () => {
   const { user, config } = await openRunning('0.35', {})
-  screen.getByText('vCluster recommends 0.37 for running clusters.')
-  expect(screen.getByRole('option', { name: /recommended/ }).textContent).toMatch(/^0\.37/)
+  screen.getByRole('option', { name: '0.37, critical fixes only' })
   screen.getByRole('option', { name: '0.38, for new clusters' })
   expect(screen.queryByRole('option', { name: /^0\.34/ })).toBeNull()
   const findSupportMessage = () =>

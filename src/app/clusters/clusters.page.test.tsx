@@ -129,7 +129,5 @@ test('the output of kubectl lists what runs, the worst first', async () => {
 test('clusters that get only critical fixes are not called up to date', { timeout: 60_000 }, async () => {
   await choose(['blue', 'green'].map((name) => new File([helmRelease(name, '0.37.7')], `${name}.yaml`)))
   await screen.findByRole('heading', { name: 'No upgrade is recommended yet' })
-  expect(screen.getByText(/^vCluster recommends/).textContent).toBe(
-    'vCluster recommends 0.37 for running clusters. 0.38 is only for new ones.',
-  )
+  screen.getByText('0.38 is only for new clusters.')
 })

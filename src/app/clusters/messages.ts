@@ -25,7 +25,7 @@ export const messages = {
   downloadChanges: (count: number) => (count === 1 ? t`Download 1 change` : t`Download ${count} changes`),
   missingFromZip: (names: string) =>
     t`Not in the zip file, because a decision or another file is needed: ${names}`,
-  onlyForNewClusters: (chartMinor: string) => t`${chartMinor} is only for new ones.`,
+  onlyForNewClusters: (chartMinor: string) => t`${chartMinor} is only for new clusters.`,
   pastEndOfLife: (count: number) =>
     count === 1 ? t`1 is past end of life` : t`${count} are past end of life`,
   needChangeFirst: (count: number) =>
