@@ -30,7 +30,7 @@ export default defineConfig({
           name: 'core',
           include: ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.ts'],
           exclude: [pages, processes],
-          setupFiles: ['src/testing/properties.setup.ts'],
+          setupFiles: ['src/testing/chart.setup.ts', 'src/testing/properties.setup.ts'],
           // The core is pure, so its tests need no isolation. This halves the run time.
           isolate: false,
         },
@@ -42,7 +42,7 @@ export default defineConfig({
           name: 'page',
           include: [pages],
           environment: 'happy-dom',
-          setupFiles: ['src/app/page.setup.ts'],
+          setupFiles: ['src/testing/chart.setup.ts', 'src/app/page.setup.ts'],
           // The setup file resets what has state.
           isolate: false,
           // For development, React records a stack trace with every element.

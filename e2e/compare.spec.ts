@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { defaultConfig } from '../src/core/config.ts'
 import { faultsIn } from './looks.ts'
 import { expectFit } from './overflow.ts'
 import { expect, test } from './page.ts'
@@ -69,7 +70,7 @@ test('on phones, differences are plain lines that fit, with large enough buttons
       await expectFit(page)
       expect(await violations(page)).toEqual([])
     }
-  await expect(page.getByTestId('plain-diff')).toContainText('chart: vcluster-0.38.0')
+  await expect(page.getByTestId('plain-diff')).toContainText(`chart: vcluster-${defaultConfig.chart}.`)
   await expect(page.getByTestId('diff-pane')).toHaveCount(0)
   const small = await wizard.output
     .locator('button, select, summary, label:has(input)')

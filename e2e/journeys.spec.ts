@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
+import { defaultConfig } from '../src/core/config.ts'
 import { expect, test } from './page.ts'
 
 /** A user who follows the visible texts, with a click counter. */
@@ -83,7 +84,9 @@ test.describe('on a wide screen', () => {
     const visitor = new Visitor(page)
     await wizard.open()
     await visitor.choose('GKE')
-    await expect(wizard.output.getByText('# Highly available on Google GKE, vCluster 0.38')).toBeVisible()
+    await expect(
+      wizard.output.getByText(`# Highly available on Google GKE, vCluster ${defaultConfig.chart}`),
+    ).toBeVisible()
     await expect(wizard.output.getByText('Survives one failed node')).toBeVisible()
     expect(await shareOf(page, wizard.output)).toBeGreaterThan(0.33)
     await visitor.click('Skip to Install')
@@ -209,7 +212,9 @@ test.describe('on a phone', () => {
     await visitor.choose('EKS')
     await visitor.choose('Small')
     await visitor.follow('Result')
-    await expect(wizard.output.getByText('# Small on Amazon EKS, vCluster 0.38')).toBeVisible()
+    await expect(
+      wizard.output.getByText(`# Small on Amazon EKS, vCluster ${defaultConfig.chart}`),
+    ).toBeVisible()
     expect(await shareOf(page, wizard.output)).toBeGreaterThan(0.7)
     const file = await visitor.download()
     expect(file).toContain('storageClass: gp3')

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Route } from '@playwright/test'
+import { defaultConfig } from '../src/core/config.ts'
 import { expect, test } from './page.ts'
 
 /** Matches the file of a lazily loaded part. It may be missing after a newer version was deployed. */
@@ -78,7 +79,7 @@ test(
     await wizard.step('Distro')
     await version.selectOption('0.24')
     await expect(failure).toBeVisible()
-    await expect(version).toHaveValue('0.38')
+    await expect(version).toHaveValue(defaultConfig.chart)
     // The previous page would answer the next questions as well.
     const reloaded = page.waitForEvent('load')
     await page.getByRole('button', { name: 'Reload' }).click()

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
+import { chartMinorsNewestFirst } from '../core/index.ts'
 import { tryRun } from './try-run.fixture.ts'
 
 const cases = join(import.meta.dirname, '../core/exchange/import/cases')
@@ -15,7 +16,7 @@ describe('convert', () => {
     const { code, out, err } = await convert(['v.yaml'], { 'v.yaml': text })
     expect({ code, out }).toEqual({ code: 0, out: text })
     expect(err).toBe(
-      'v.yaml: Values file\nv.yaml: for chart 0.38; charts 0.20 to 0.38 have all of these settings\n',
+      `v.yaml: Values file\nv.yaml: for chart 0.38; charts 0.20 to ${chartMinorsNewestFirst[0]} have all of these settings\n`,
     )
   })
 

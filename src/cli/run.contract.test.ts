@@ -26,7 +26,7 @@ describe('help and usage', () => {
     [['render', '--colour'], "Unknown option '--colour'"],
     [['render', 'file.yaml'], 'Unexpected argument'],
     [['render', '-o', 'xml'], '"xml"'],
-    [['render', '--chart', '0.19'], '0.20 to 0.38'],
+    [['render', '--chart', '0.19'], `0.20 to ${chartMinorsNewestFirst[0]}`],
     [['render', '--chart', '0.19.0'], '"0.19.0"'],
     [['render', '--kube-version', 'new'], '"new"'],
     [['render', '-f', 'none.yaml'], 'none.yaml: no such file or directory'],

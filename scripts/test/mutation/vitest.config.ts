@@ -33,7 +33,11 @@ function failedFilesAsErrors(): Reporter {
 export default defineConfig({
   test: {
     include: patterns,
-    setupFiles: ['src/testing/properties.setup.ts', 'scripts/test/mutation/sources.setup.ts'],
+    setupFiles: [
+      'src/testing/chart.setup.ts',
+      'src/testing/properties.setup.ts',
+      'scripts/test/mutation/sources.setup.ts',
+    ],
     // `SEED` chooses the mutants. The properties keep the cases of `npm test`.
     env: { RULE_MODULES: stepRules, SEED: '1' },
     sequence: { sequencer: InListedOrder },

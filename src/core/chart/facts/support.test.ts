@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { defaultConfig } from '../../config.ts'
-import { adviseVersion, isTestedKubernetesVersion, supportFactsDate, getSupportStatus } from './support.ts'
+import type facts from './support.json'
+import { adviseVersion, isTestedKubernetesVersion, getSupportStatus } from './support.ts'
+
+const readSource = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8')
 
 const today = '2026-12-22'
 
@@ -28,7 +31,10 @@ test.each([
 })
 
 test('the command line starts with the version that was right when the facts were collected', () => {
-  expect(defaultConfig.chart).toBe(adviseVersion({ today: supportFactsDate }).minor)
+  // Read as files, because `chart.setup.ts` fixes the default and the dates of the loaded modules.
+  const { checked, releases } = JSON.parse(readSource('support.json')) as typeof facts
+  const { minor } = adviseVersion({ today: checked }, { factsByMinor: releases })
+  expect(readSource('../../config.ts')).toContain(`chart: '${minor}',`)
 })
 
 test('tested Kubernetes versions', () => {
