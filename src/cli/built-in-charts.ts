@@ -1,12 +1,13 @@
 import { loadChartOfMinor } from '../core/chart/load-version.ts'
 import { isNewerThanRules, resolveVersion } from '../core/chart/releases/resolve-version.ts'
 import {
+  parsePatchNumber,
+  toMinor,
   getCatalogOfExactVersion,
   canRenderChartExactly,
   type LoadedChart,
   chartMinorsNewestFirst,
 } from '../core/index.ts'
-import { parsePatchNumber, toMinor } from '../core/text/formats/minor.ts'
 import type { ReadingIo } from './command.ts'
 import { getChartsFolder } from './options/charts-scope.ts'
 import { formatPullCommand } from './options/pull-command.ts'

@@ -1,7 +1,6 @@
-import { chartMinorsNewestStableFirst, type LoadedChart } from '../core/index.ts'
+import { toMinor, chartMinorsNewestStableFirst, type LoadedChart } from '../core/index.ts'
 import type { OpenedChartPackage } from '../core/chart/package/open-package.ts'
 import { resolveVersion } from '../core/chart/releases/resolve-version.ts'
-import { toMinor } from '../core/text/formats/minor.ts'
 import { type ReadingIo } from './command.ts'
 import { getErrorMessage, UsageError } from './usage-error.ts'
 import { loadChartVersionOrThrow } from './built-in-charts.ts'

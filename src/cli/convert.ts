@@ -6,6 +6,8 @@ import {
   type LegacyDistro,
 } from '../core/exchange/import/index.ts'
 import {
+  formatChartVersion,
+  isChartPackageId,
   compareMinors,
   chartMinorsNewestStableFirst,
   formatPath,
@@ -14,7 +16,6 @@ import {
   dumpValuesYaml,
   setHeaderVersion,
 } from '../core/index.ts'
-import { formatChartVersion, isChartPackageId } from '../core/text/formats/minor.ts'
 import { describeHowToFetch } from './built-in-charts.ts'
 import { printUnredacted, type ReadingIo } from './command.ts'
 import { UsageError } from './usage-error.ts'

@@ -1,4 +1,4 @@
-import { formatChartVersion } from '../core/text/formats/minor.ts'
+import { formatChartVersion } from '../core/index.ts'
 import { type NamedFile, importClustersInBatches } from '../repositories/index.ts'
 
 /**

@@ -1,4 +1,5 @@
 import {
+  formatChartVersion,
   type Catalog,
   findChartSetting,
   type ChartSetting,
@@ -9,7 +10,6 @@ import {
   severities,
   tierNames,
 } from '../core/index.ts'
-import { formatChartVersion } from '../core/text/formats/minor.ts'
 import { findHelpText } from '../wizard/help/index.ts'
 import { findTranslatedSettingTitle } from '../wizard/help/setting-title.ts'
 import { formatFullPath } from '../wizard/search/path-text.ts'

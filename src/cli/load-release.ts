@@ -1,4 +1,5 @@
 import {
+  formatChartVersion,
   defaultConfig,
   type JsonObject,
   type LoadedChart,
@@ -16,7 +17,6 @@ import {
   writeValuesBackOrExtract,
 } from '../core/exchange/import/index.ts'
 import { listSecrets } from '../core/cluster/secrets/index.ts'
-import { formatChartVersion } from '../core/text/formats/minor.ts'
 import { addsSecretToCommittableFile, type ValuesSource, type NamedFile } from '../repositories/index.ts'
 import { loadChartOption, chooseImportTarget } from './charts.ts'
 import { type NamedText, type PathOrText, type ReadingIo, helmTemplateDefaults } from './command.ts'

@@ -1,4 +1,5 @@
 import type { ImportedRelease } from '../core/exchange/import/index.ts'
+import { describeMissingChart } from '../core/exchange/import/chart-version-in-text.ts'
 import { formatPath, type Path } from '../core/index.ts'
 
 // Selects what the command line tells the user about the import of a file. The import reports syntax defects
@@ -24,11 +25,13 @@ export interface FileRemark {
 
 /** Lists the syntax defects of an imported file, and then the import notes that are worth reporting. */
 export function listFileRemarks(importedRelease: ImportedRelease): readonly FileRemark[] {
-  const { syntaxDefects, notes: importNotes } = importedRelease
+  const { syntaxDefects, notes: importNotes, missingChartVersion } = importedRelease
+  // Each command says this itself, along with how to fetch the package.
+  const missingChartMessage = missingChartVersion && describeMissingChart(missingChartVersion)
   const remarks = syntaxDefects.map((defect): FileRemark => ({ kind: 'unreadable', ...defect }))
   for (const importNote of importNotes) {
     const repeatsDefect = syntaxDefects.some((defect) => defect.message === importNote.message)
-    if (repeatsDefect || !isWorthReporting(importNote)) continue
+    if (repeatsDefect || importNote.message === missingChartMessage || !isWorthReporting(importNote)) continue
     const remark = toRemark(importNote, importedRelease)
     remarks.push(importNote.file === undefined ? remark : { ...remark, file: importNote.file })
   }

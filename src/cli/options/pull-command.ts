@@ -1,6 +1,4 @@
-import { publicChartSource } from '../../core/exchange/installers/shared/commands.ts'
-import { parsePatchNumber, toMinor } from '../../core/text/formats/minor.ts'
-import { shellQuote } from '../../core/text/shell/command.ts'
+import { publicChartSource, parsePatchNumber, toMinor, shellQuote } from '../../core/index.ts'
 
 /** Returns the command that saves a release, or the newest release of a minor version, for `--charts`. */
 export function formatPullCommand(version: string, folder: string): string {
