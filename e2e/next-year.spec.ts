@@ -122,7 +122,7 @@ test.describe('after the daily job has found a newer minor version', () => {
 
     const file = join(folder, 'values.yaml')
     writeFileSync(file, values)
-    const report = runScript('src/cli/main.ts', 'lint', file, '--charts', folder)
+    const report = runScript('src/cli/terminal.ts', 'lint', file, '--charts', folder)
     for (const warning of warnings) expect(report).toContain(warning)
     expect(report).not.toContain('courage')
 

@@ -1,7 +1,6 @@
 import { type Catalog, formatChartVersion, type LoadedChart } from '../../../core/index.ts'
 import { chartPackageMessages, addToVersionList, callPackageRenderedHandler } from './offered-charts.ts'
 import { type PackageSource, openPackageInWorker } from './package-client.ts'
-import { loadIntermediateCharts, loadChartOfMinor } from '../../../core/chart/load-version.ts'
 import { loadChartList } from './site-charts.ts'
 import { readStoredPackageSource, storePackageSource } from './stored-packages.ts'
 import { createWorkerConnector } from './worker-client.ts'
@@ -22,6 +21,8 @@ const connectWorker = createWorkerConnector({
   workerName: 'package',
 })
 
+const importChartLoader = () => import('../../../core/chart/load-version.ts')
+
 const openedChartsById = new Map<string, LoadedChart>()
 
 /** Like `loadChartOfMinor`, but either chart may also be a package of the user. */
@@ -29,7 +30,7 @@ export async function loadChartWithPackages(
   chartId: string,
   runningChartId: string,
 ): Promise<LoadedChart | null> {
-  await loadChartList()
+  const [{ loadIntermediateCharts }] = await Promise.all([importChartLoader(), loadChartList()])
   const chart = await findChart(chartId)
   if (!chart || runningChartId === chartId) return chart
   return {
@@ -41,6 +42,7 @@ export async function loadChartWithPackages(
 
 /** Returns null if the user has to provide the package. */
 async function findChart(chartId: string): Promise<LoadedChart | null> {
+  const { loadChartOfMinor } = await importChartLoader()
   const chart = (await loadChartOfMinor(chartId)) ?? openedChartsById.get(chartId)
   if (chart) return chart
   const storedSource = await readStoredPackageSource(chartId)

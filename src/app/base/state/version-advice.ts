@@ -6,6 +6,7 @@ import {
   getSupportStatus,
   type Config,
   formatChartVersion,
+  compareMinors,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { formatDisplayDate } from '../../../i18n/dates.ts'
@@ -55,9 +56,9 @@ export function describeChartSupport(minor: string, config: Config): string | nu
  */
 export function recommendChartMinor(config: Config): string {
   const { previous: runningRelease } = config.cluster
-  if (runningRelease && isOnlyForNewClusters(runningRelease.chart)) return runningRelease.chart
   const isNewCluster = !runningRelease
   const { minor } = adviseVersion(buildSupportQuery(config), { isNewCluster })
+  if (runningRelease && compareMinors(runningRelease.chart, minor) > 0) return runningRelease.chart
   return resolveVersion(minor).id ?? minor
 }
 
