@@ -1,13 +1,10 @@
 import { loadCatalog } from '../../../src/core/chart/catalog/catalog.ts'
-import builtInSupport from '../../../src/core/chart/facts/support.json'
-import type { ChartMinorFacts } from '../../../src/core/chart/facts/support.ts'
+import { builtInFactsByMinor } from '../../../src/core/chart/facts/support.ts'
 import { toMinor } from '../../../src/core/text/formats/minor.ts'
 import { readImages, readSupportDates } from '../add-version/sources.ts'
 import type { StoredChart } from './chart-list.ts'
 import { download } from './download.ts'
 import { attempt, type Job } from './job.ts'
-
-const builtInFacts: Readonly<Record<string, ChartMinorFacts>> = builtInSupport.releases
 
 const downloadText = async (url: string): Promise<string> =>
   new TextDecoder().decode(await download(url, 1024 ** 2))
@@ -30,7 +27,7 @@ export async function addReleaseFacts(
     const dates =
       datesByMinor?.get(minor) ??
       charts.find((other) => other.support && toMinor(other.version) === minor)?.support
-    const support = dates ? { ...builtInFacts[minor], ...dates } : builtInFacts[minor]
+    const support = dates ? { ...builtInFactsByMinor[minor], ...dates } : builtInFactsByMinor[minor]
     if (datesByMinor && !support) job.warn(`${chart.version}: the documentation has no support dates yet`)
     const kubernetesImages =
       chart.kubernetesImages ??

@@ -43,7 +43,7 @@ export function identifyEngine(): string {
       .filter((name) => /(?<!\.test)\.(?:ts|json|gz)$/.test(name))
       .map((name) => computeDigest(readFileSync(join(folder, name))))
   })
-  return computeDigest(digests.toSorted().join('')).slice(0, 12)
+  return computeDigest(digests.toSorted((a, b) => (a < b ? -1 : 1)).join('')).slice(0, 12)
 }
 
 /** Returns why a package must not be offered, or null. @throws if Helm cannot be run */
