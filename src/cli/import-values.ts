@@ -93,11 +93,9 @@ export async function importValues(io: ReadingIo, request: ValuesRequest): Promi
 }
 
 /** A chart that the user names wins over the version in the files, so that version needs no package. */
-export function dropMissingChartVersion({
-  missingChartVersion: _,
-  ...imported
-}: ImportedRelease): ImportedRelease {
-  return imported
+export function dropMissingChartVersion(imported: ImportedRelease): ImportedRelease {
+  const { missingChartVersion: _, ...otherFields } = imported
+  return otherFields
 }
 
 async function splitOffWrapperValues(
