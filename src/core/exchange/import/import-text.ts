@@ -206,7 +206,7 @@ async function convertToOverrides(
   const { innerRelease } = vcluster
   const chartHints: ImportChartHints = {
     requestedMinor: resolveVersion(options.chart ?? '').id,
-    minorInText: vcluster.chartVersion.supportedMinor,
+    minorInText: vcluster.chartVersion.supportedMinor ?? options.fallbackChart ?? null,
     requestedLegacyDistro: options.distro,
     knownSettings,
   }

@@ -33,12 +33,13 @@ export async function importFileText(
   { encoding = 'utf-8', ...options }: FileImportOptions = {},
 ): Promise<ImportResult> {
   if (encoding === null) return createImportFailure('unreadable', t`this is not a text file.`)
+  const headerVersion = readFileHeader(text)?.version ?? ''
   // The file of a newer chart may have only sections that no built-in one has.
-  const isOfNewerChart = isNewerThanRules(readFileHeader(text)?.version ?? '')
+  const isOfNewerChart = isNewerThanRules(headerVersion)
   const result = await importText(text, {
     ...options,
     acceptsEmpty: true,
-    ...(isOfNewerChart && { isKnownToBeVcluster: true }),
+    ...(isOfNewerChart && { isKnownToBeVcluster: true, fallbackChart: resolveVersion(headerVersion).id }),
   })
   if (!result.ok) return clarifyFailureForList(result, text)
   if (!result.isValuesFile) return result

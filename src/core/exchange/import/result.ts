@@ -264,6 +264,8 @@ export function createImportFailure(
 export type ImportResult = ImportedRelease | ImportFailure
 
 export interface ImportOptions {
+  /** The ID of the chart to use instead of a guess, if neither `chart` nor the text names one. */
+  readonly fallbackChart?: string | null
   /** The chart minor version to import for (`0.36`). */
   readonly chart?: string | undefined
   /** The distribution of a values file before 0.20, if its keys do not identify it. */
