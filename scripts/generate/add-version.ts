@@ -25,7 +25,8 @@ import { recordOf, renderHere } from '../test/helm-check/renderings.ts'
  * `npm run add-version -- CHART [options]`: adds the chart in a folder or .tgz, as a new minor version or as
  * the latest patch release of a known one. Writes facts, lifetimes, images and support dates, and lists what
  * is left to port: the templates whose objects differ from the chart's own. For a patch release, it also
- * names the templates that changed. CONTRIBUTING.md says what a person has to decide.
+ * names the templates that changed. For a new minor version, it records Helm's output (from the PATH or HELM)
+ * and updates the manual. CONTRIBUTING.md says what a person has to decide.
  *
  *   --chart-version V   including patch, `0.37.0` (default: from Chart.yaml, which says 0.0.1 in a source
  *                       checkout)
@@ -75,6 +76,10 @@ if (isKnown) await reportChangedTemplates(before)
 if (!options.dry) {
   write()
   console.log(`\nimages per Kubernetes version: ${options.kubernetes ?? `kept from ${before.chartVersion}`}`)
+  if (!isKnown) {
+    recordCases(path)
+    if (runScript('manual/generate-rules.ts') !== 0) throw new Error('could not update the manual')
+  }
   console.log('\nstill to port')
   process.exitCode = comparePort()
 }
@@ -122,10 +127,26 @@ function comparePort(): number {
   const folder = mkdtempSync(join(tmpdir(), 'cases-'))
   try {
     writeFileSync(join(folder, `${minor}.jsonl`), `${lines.join('\n')}\n`)
-    const script = join(import.meta.dirname, '../test/corpus.ts')
-    const args = ['--import', 'tsx', script, '--folder', folder, '--chart', minor ?? '', '--show', '20']
-    return spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1
+    return runScript('../test/corpus.ts', '--folder', folder, '--chart', minor ?? '', '--show', '20')
   } finally {
     rmSync(folder, { recursive: true })
   }
+}
+
+/** Only Helm records cases: the output of our own engine would prove nothing. */
+function recordCases(chartPath: string): void {
+  const file = join(import.meta.dirname, `../../src/core/chart/corpus/cases/${minor}.jsonl.gz`)
+  const args = ['--cases', 'own', '--runs', '0', '--record', file]
+  const hasHelm = !spawnSync(process.env['HELM'] ?? 'helm', ['version']).error
+  console.log('\nrecorded cases')
+  if (hasHelm && opened.version === chartVersion) runScript('../test/helm-check.ts', chartPath, ...args)
+  else
+    console.log(
+      `None yet. With Helm and the published package, run: npm run helm-check -- PACKAGE ${args.join(' ')}`,
+    )
+}
+
+function runScript(script: string, ...args: readonly string[]): number {
+  const nodeArgs = ['--import', 'tsx', join(import.meta.dirname, script), ...args]
+  return spawnSync(process.execPath, nodeArgs, { stdio: 'inherit' }).status ?? 1
 }

@@ -1,4 +1,4 @@
-import { chartMinorsNewestStableFirst } from '../core/chart/catalog/catalog.ts'
+import { chartMinorsNewestStableFirst, releaseCandidateMinors } from '../core/chart/catalog/catalog.ts'
 import supportFacts from '../core/chart/facts/support.json'
 import { defaultConfig } from '../core/config.ts'
 import { compareMinors } from '../core/text/formats/minor.ts'
@@ -17,6 +17,7 @@ Object.assign(
   chartMinorsNewestStableFirst,
   chartMinorsNewestStableFirst.toSorted((a, b) => Number(isLater(a)) - Number(isLater(b))),
 )
+Object.assign(releaseCandidateMinors, chartMinorsNewestStableFirst.filter(isLater))
 for (const minor of Object.keys(supportFacts.releases).filter(isLater))
   Reflect.deleteProperty(supportFacts.releases, minor)
 if (supportFacts.checked > testDate) supportFacts.checked = testDate

@@ -146,9 +146,13 @@ test.runIf(isExhaustive)(
   },
 )
 
-test.each(catalogs.slice(0, -1))('the defaults of $minor are valid in the newest chart', ({ defaults }) => {
-  for (const newest of catalogs.slice(-1))
-    expect(isValid(newest, migrateValues(defaults, newest).values)).toBe(true)
+test.each(catalogs.slice(-1))('the defaults of every older chart are valid in $minor', (newest) => {
+  for (const { minor, defaults } of catalogs.slice(0, -1)) {
+    const { values } = migrateValues(defaults, newest)
+    const rejections = validateValues(newest, computeEffectiveValues(newest.defaults, values))
+    expect(rejections, `settings of ${minor} to add to moved-settings.ts`).toEqual([])
+    expect(isValid(newest, values), `defaults of ${minor}`).toBe(true)
+  }
 })
 
 test.each<[name: string, chart: string, before: JsonObject, after: JsonObject, dropped: string[]]>([
