@@ -122,8 +122,8 @@ test.describe('after the daily job has found a newer minor version', () => {
 
     const file = join(folder, 'values.yaml')
     writeFileSync(file, values)
-    const report = runScript('src/cli/terminal.ts', 'lint', file, '--charts', folder)
-    for (const warning of warnings) expect(report).toContain(warning)
+    const report = runScript('src/cli/terminal.ts', 'lint', file, '--all', '--charts', folder)
+    expect(report).toContain('0 errors, 3 warnings')
     expect(report).not.toContain('courage')
 
     await wizard.open('open')
