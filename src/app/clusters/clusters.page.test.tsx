@@ -130,4 +130,5 @@ test('clusters that get only critical fixes are not called up to date', { timeou
   await choose(['blue', 'green'].map((name) => new File([helmRelease(name, '0.37.7')], `${name}.yaml`)))
   await screen.findByRole('heading', { name: 'No upgrade is recommended yet' })
   screen.getByText('0.38 is only for new clusters.')
+  expect(screen.queryByText(/vCluster recommends/)).toBeNull()
 })
