@@ -78,7 +78,7 @@ export async function readSide(
   printRemarksAndGetRelease(
     io,
     sources,
-    importResult.ok ? { ...importResult, missingChartVersion: '' } : importResult,
+    importResult.ok ? { ...importResult, missingChartVersion: undefined } : importResult,
   )
   if (!importResult.ok) return null
   return { ...importResult, file: getInstallerFileText(importResult, sources), sources }
