@@ -16,6 +16,7 @@ import {
   type TextWithNewValues,
   writeValuesBackOrExtract,
 } from '../core/exchange/import/index.ts'
+import { findPrivateTextsNewToFile } from '../core/cluster/secrets/by-origin/private-texts.ts'
 import { listSecrets } from '../core/cluster/secrets/index.ts'
 import { addsSecretToCommittableFile, type ValuesSource, type NamedFile } from '../repositories/index.ts'
 import { loadChartOption, chooseImportTarget } from './charts.ts'
@@ -142,7 +143,7 @@ export async function loadRelease(
       identityFromFolder: input.identityFromFolder,
     })
   // Register the secrets in the values, so that they are hidden in the output.
-  if (importResult.ok) io.secrets?.addInput(importResult.values)
+  if (importResult.ok) io.secrets?.addRelease(importResult)
 
   // 3. Choose the chart. The user's own chart may be a wrapper chart, which also needs the values outside the
   //    vCluster part. Without `--chart`, the files decide.
@@ -253,7 +254,8 @@ function createFileRewriter(
     // A text with only the values is never written over the file, so it may contain secrets.
     if (!replacement.isWholeFile) return replacement
     const changedFile = { name, before: text, after: replacement.text }
-    return addsSecretToCommittableFile(changedFile, listSecrets(values)) ? null : replacement
+    const secrets = [...listSecrets(values), ...findPrivateTextsNewToFile(values, importedRelease, text)]
+    return addsSecretToCommittableFile(changedFile, secrets) ? null : replacement
   }
 }
 

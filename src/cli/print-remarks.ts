@@ -22,7 +22,7 @@ export function printRemarksAndGetRelease(
     return null
   }
   // Registers the secrets in the values, so that they are hidden in the output.
-  io.secrets?.addInput(importResult.values)
+  io.secrets?.addRelease(importResult)
   printRemarks(io, files, listFileRemarks(importResult))
   const { missingChartVersion } = importResult
   if (missingChartVersion) {

@@ -75,12 +75,13 @@ export async function buildPullRequestText(
   upgradePlan: Plan,
   userFileChange: FileChangePlan | null,
 ): Promise<string> {
-  const { formatPullRequestComment } = await import('../../repositories/upgrades/markdown.ts')
+  const { formatPullRequestComment, hideValuesFromSecrets } =
+    await import('../../repositories/upgrades/markdown.ts')
   const { releaseNames, files } = userFileChange
     ? describeUserFiles(userFileChange)
     : await describeGeneratedFile(analysis)
   const installerReport = (await buildCurrentInstallerReport()) ?? emptyInstallerReport
-  return formatPullRequestComment(
+  const markdown = formatPullRequestComment(
     {
       name: releaseNames.join(', '),
       from: analysis.runningRelease,
@@ -92,6 +93,8 @@ export async function buildPullRequestText(
     },
     files,
   )
+  const releases = userFileChange?.clusterPlans.map(({ cluster }) => cluster.importedRelease) ?? []
+  return hideValuesFromSecrets(markdown, releases)
 }
 
 /**

@@ -98,7 +98,7 @@ export function toFixJson(
  */
 function redactValues(values: JsonObject, inputSecrets: KnownSecrets | undefined): JsonObject {
   if (!inputSecrets || inputSecrets.hasNoSecrets()) return values
-  return inputSecrets.redactJson(redact(values).values) as JsonObject
+  return inputSecrets.redactValues(redact(values).values) as JsonObject
 }
 
 /** Lists the edits that turn `before` into `after`. An edit that would contain a secret is listed as null. */

@@ -40,7 +40,7 @@ export async function planClusters(input: ClustersInput, io: ReadingIo): Promise
     throw new UsageError(describeEmptyInputs(input.inputs))
 
   // The secrets in these values must be hidden in everything that is printed later.
-  for (const { importedRelease } of clusters) io.secrets?.addInput(importedRelease.values)
+  for (const { importedRelease } of clusters) io.secrets?.addRelease(importedRelease)
 
   // Any unreadable file may install a virtual cluster. The exceptions, a template or a copy of the chart, are
   // marked with `hidesNoCluster`.

@@ -1,7 +1,9 @@
 import { isObject, type Json, type JsonObject } from '../../core/index.ts'
 import { secretPlaceholder } from '../../core/cluster/secrets/index.ts'
+import { PrivateTextRedactor } from '../../core/cluster/secrets/by-origin/private-text-redactor.ts'
+import { minSecretCharacters, SecretRedactor } from '../../core/cluster/secrets/by-origin/secret-redactor.ts'
+import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { findNestedSecrets, listEscapedAndEncodedForms } from './find-secrets.ts'
-import { minSecretCharacters, SecretRedactor } from './secret-redactor.ts'
 
 // The last line of defence against printing a secret: it collects the secrets in a command's inputs, and
 // replaces them wherever they appear in its output.
@@ -36,6 +38,9 @@ const likelyValuePattern = /(?<=")[^"\s]+(?=")|(?<=:)[^\s:@/]+(?=@)|(?<![\w.])\d
 
 /** Matches a key that has only letters, such as `severity`. */
 const fieldNamePattern = /^[a-z]+$/i
+
+/** The fields of our JSON reports that hold Helm values. */
+const valueFieldNames = new Set(['before', 'after', 'value', 'values'])
 
 /** Splits a text into words, which are runs of letters and digits. */
 function splitWords(text: string): readonly string[] {
@@ -77,6 +82,18 @@ export class KnownSecrets {
   readonly #ambiguousSecrets = new Set<string>()
   /** Redacts all secrets that are not ambiguous, wherever they appear. */
   readonly #redactor = new SecretRedactor()
+  readonly #privateTexts = new PrivateTextRedactor(listEscapedAndEncodedForms)
+
+  /** Adds the values of a release. Those from a Secret are hidden whatever they look like. */
+  addRelease(imported: ImportedRelease): void {
+    this.addInput(imported.values)
+    if (!imported.valuesFromSecrets?.length) return
+    const { release, installer } = imported
+    for (const name of [release.name, release.namespace, installer?.name, installer?.namespace]) {
+      if (name) this.keepNameReadable(name)
+    }
+    this.#privateTexts.addRelease(imported, this.#readableNames)
+  }
 
   /** Adds a text or values to search for secrets. The path of the file stays readable. */
   addInput(input: SearchableInput, filePath?: string): this {
@@ -116,7 +133,7 @@ export class KnownSecrets {
   /** Searches the pending inputs, and then checks that no input has a secret. */
   hasNoSecrets(): boolean {
     this.#searchPendingInputs()
-    return this.#allSecrets.size === 0
+    return this.#allSecrets.size === 0 && this.#privateTexts.isEmpty()
   }
 
   /** Replaces each secret in a text with the placeholder. */
@@ -126,7 +143,9 @@ export class KnownSecrets {
     if (this.hasNoSecrets()) return text
     const redactAmbiguousSecret = (word: string): string =>
       this.#ambiguousSecrets.has(word) ? secretPlaceholder : word
-    return this.#redactor.redact(text).replaceAll(likelyValuePattern, redactAmbiguousSecret)
+    return this.#redactor
+      .redact(this.#privateTexts.redactText(text))
+      .replaceAll(likelyValuePattern, redactAmbiguousSecret)
   }
 
   /** Redacts all strings and keys of a JSON value. A key that has only letters is a field name, and stays. */
@@ -137,9 +156,14 @@ export class KnownSecrets {
     return Object.fromEntries(
       Object.entries(value).map(([key, child]) => [
         fieldNamePattern.test(key) ? key : this.redactText(key),
-        this.redactJson(child),
+        valueFieldNames.has(key) ? this.redactValues(child) : this.redactJson(child),
       ]),
     )
+  }
+
+  /** Like `redactJson`, but also hides the ordinary words and the numbers that come from a Secret. */
+  redactValues(values: Json): Json {
+    return this.redactJson(this.#privateTexts.redactValues(values))
   }
 
   #keepFilePathReadable(filePath: string): void {

@@ -4,6 +4,7 @@ import {
   type JsonObject,
   patchValuesText,
   type Path,
+  readValues,
   setAtPath,
   toSetOrUnsetEdit,
 } from '../../core/index.ts'
@@ -11,7 +12,7 @@ import { read } from '../../core/text/values/tree.ts'
 import { listYamlBlocks, replaceBlocks } from '../evaluate/yaml-blocks.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { LineEdit } from './line-edits.ts'
-import { readBlockAsJson, type ValuesPlace } from './values-places.ts'
+import { jsonPatchHeader, readBlockAsJson, type ValuesPlace } from './values-places.ts'
 
 // Applies edits to the text of one of the user's files. An edit either replaces a whole line, or sets a key
 // in a "block": a YAML document, or the YAML in a literal string (`|`) inside one.
@@ -55,9 +56,16 @@ function editBlocks(originalFile: NamedFile, currentText: string, edits: readonl
   const newTextByBlock = new Map<YamlBlockOfEdit, string>()
   for (const [block, blockEdits] of groupEditsByCurrentBlock(originalFile, currentText, edits)) {
     const newContent = blockEdits.reduce(applyKeyEdit, readBlockAsJson(block) ?? {})
-    newTextByBlock.set(block, patchValuesText(block.text, newContent))
+    newTextByBlock.set(block, patchBlockText(block.text, newContent))
   }
   return replaceBlocks(currentText, newTextByBlock)
+}
+
+function patchBlockText(text: string, newContent: JsonObject): string {
+  const isMap = readValues(text).ok
+  if (isMap) return patchValuesText(text, newContent)
+  const operations = Object.values(newContent)
+  return patchValuesText(jsonPatchHeader + text, { operations }).slice(jsonPatchHeader.length)
 }
 
 /**

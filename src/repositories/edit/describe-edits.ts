@@ -1,4 +1,5 @@
 import { formatPatch } from 'diff'
+import { findPrivateTexts } from '../../core/cluster/secrets/by-origin/private-texts.ts'
 import { redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 import {
   diffValues,
@@ -67,7 +68,7 @@ const minContextLineCount = 3
  * reverting it. Git moves a hunk to any other matching place if the intended lines have changed, so an
  * ambiguous hunk could hit the production release in the same file.
  */
-function findUniqueHunks(before: string, after: string): readonly Hunk[] {
+export function findUniqueHunks(before: string, after: string): readonly Hunk[] {
   const isUnique = ({ lines }: Hunk): boolean =>
     occursOnce(before, lines, '-') && occursOnce(after, lines, '+')
   // The context doubles in each round. A file has no more lines than characters, so beyond `before.length`
@@ -132,6 +133,10 @@ function formatSettingInstruction(
   // The explanation "It comes from a variable" would be wrong for a setting that does not exist yet.
   const isNewSetting = change.before === undefined
   const obstacleToExplain = obstacle === 'indirect' && isNewSetting ? undefined : obstacle
+  if (findPrivateTexts(change.after, cluster.importedRelease).length > 0) {
+    const instruction = formatSecretInstruction(formatPath([...pathPrefix, ...change.path]))
+    return addLocationAndObstacle(instruction, location, undefined)
+  }
   return addLocationAndObstacle(describeChange(change, pathPrefix), location, obstacleToExplain)
 }
 

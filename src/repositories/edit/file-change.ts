@@ -67,13 +67,14 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
     canIncludeOtherClusters: canChangeRelatives && !request.includesRelatives,
   })
   const clusterPlans = await planAgainWithPatches(request, draftPlans, writtenUpgrades)
+  const isRestartOnly = clusterPlans.every(({ plan }) => plan.isRestartOnly)
   return {
     patches: writtenUpgrades.patches,
     manualInstructions: writtenUpgrades.manualInstructions,
     files: writtenUpgrades.files,
     isPasted: request.isPasted === true,
     clusterPlans,
-    steps: mergeSteps(clusterPlans.map(getClusterSteps)),
+    steps: mergeSteps(clusterPlans.map((clusterPlan) => getClusterSteps(clusterPlan, isRestartOnly))),
     reasonAgainstChangingAll,
     otherClusterLabels: relatives.map(({ uniqueLabel }) => uniqueLabel),
   }
@@ -155,7 +156,10 @@ async function planAgainWithPatches(
 }
 
 /** Returns the steps of one plan in the form that `mergeSteps` needs. */
-function getClusterSteps({ cluster, planInput, plan }: ClusterUpgradePlan): ClusterSteps {
+function getClusterSteps(
+  { cluster, planInput, plan }: ClusterUpgradePlan,
+  isRestartOnly: boolean,
+): ClusterSteps {
   const { name, namespace } = planInput.config.release
   // `mergeSteps` joins commands that differ only in their names into one script for several virtual clusters.
   // `app` is the name of the Argo CD Application or Flux HelmRelease.
@@ -168,6 +172,6 @@ function getClusterSteps({ cluster, planInput, plan }: ClusterUpgradePlan): Clus
     label: cluster.uniqueLabel,
     names: canShareScript ? names : null,
     argoDestination: cluster.tracedCluster?.hostCluster,
-    steps: plan.steps,
+    steps: isRestartOnly ? plan.stepsForDisplay : plan.steps,
   }
 }

@@ -1,3 +1,4 @@
+import { findPrivateTextsNewToFile } from '../../core/cluster/secrets/by-origin/private-texts.ts'
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
 import { isObject, type Json, type Path, type PathChange, setAtPath } from '../../core/index.ts'
 import { getTracedValue } from '../evaluate/traced.ts'
@@ -39,6 +40,7 @@ function listForbiddenSecrets(
   if (change.after === undefined) return [] // The setting is removed.
   const secrets = [
     ...listSecrets(setAtPath({}, change.path, change.after)),
+    ...findPrivateTextsNewToFile(change.after, task.cluster.importedRelease, targetFile.text),
     ...listTextsCopiedFromSecret(task.cluster, change, targetFile),
   ]
   // The user may have marked a whole value, of which only a part looks like a secret.

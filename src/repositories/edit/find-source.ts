@@ -85,7 +85,9 @@ export async function findRunningClusterInFiles(
   const runningValues = redactSecrets(runningRelease.values)
 
   const clusters = await listClustersInFiles(files)
-  const matchingClusters = clusters.filter(
+  // No copy of its values may stand in for the cluster that the user has opened.
+  const openedCluster = clusters.find(({ uniqueLabel }) => uniqueLabel === runningRelease.label)
+  const matchingClusters = (openedCluster ? [openedCluster] : clusters).filter(
     ({ importedRelease }) =>
       matchesNames(importedRelease, config) &&
       matchesInstaller(importedRelease, config) &&
@@ -93,12 +95,6 @@ export async function findRunningClusterInFiles(
       !commandOutputKinds.includes(importedRelease.kind) &&
       isSameJson(redactSecrets(importedRelease.values), runningValues),
   )
-  // Several clusters can match. The one that the user picked for the import wins; otherwise only a single
-  // match is certain.
-  const clusterWithSameLabel = matchingClusters.find(
-    ({ uniqueLabel }) => uniqueLabel === runningRelease.label,
-  )
-  if (clusterWithSameLabel) return clusterWithSameLabel
   return matchingClusters.length === 1 ? (matchingClusters[0] ?? null) : null
 }
 
@@ -135,6 +131,8 @@ function matchesNames(importedRelease: ImportedRelease, config: Config): boolean
 function matchesInstaller(importedRelease: ImportedRelease, config: Config): boolean {
   const runningInstaller = resolveInstaller(config)
   if (importedRelease.installer) return importedRelease.installer.tool === runningInstaller.tool
+  // A tool that we do not know in detail, such as Sveltos, counts as Helm with unknown inputs.
+  if (importedRelease.kind === 'helm-chart') return runningInstaller.areInputsKnown === false
   // A plain values file names no installer, and suits any that takes such a file.
   return importedRelease.isValuesFile && getInstallerOperations(runningInstaller).takesValuesFile
 }

@@ -1,6 +1,7 @@
+import { findPrivateTexts } from '../../core/cluster/secrets/by-origin/private-texts.ts'
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
 import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
-import { getAtPath, type Json, type Path, type PathChange, setAtPath } from '../../core/index.ts'
+import { getAtPath, isSameJson, type Json, type Path, type PathChange, setAtPath } from '../../core/index.ts'
 import { getBaseName } from '../../core/text/basics.ts'
 import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import type { FileSharing } from './file-sharing.ts'
@@ -98,7 +99,12 @@ function rankPlaces(
   // An example is `birch.yaml` or `values-birch.yaml` for the release `birch`.
   const isNamedAfterCluster = (place: ValuesPlace): boolean =>
     isValuesFile(place) && getBaseName(place.file.name).includes(cluster.name.value)
+  const isInSecret = ({ block }: ValuesPlace): boolean =>
+    (cluster.valuesFromSecrets ?? []).some((values) => isSameJson(values, readBlockAsJson(block)))
+  // An upgrade can move a value of a Secret to another key.
+  const belongsInSecret = findPrivateTexts(change.after, cluster).length > 0
   return sortByPreferences(places, [
+    (place) => isInSecret(place) === belongsInSecret,
     isInGit,
     countIntendedClusters,
     // The fewer clusters read a place, the better.

@@ -58,10 +58,20 @@ export const listWritablePlaces = memoizePerObject(
   },
 )
 
-/** Converts the text of a block to plain JSON, and caches the result. Returns null if it is not a map. */
+/** A JSON patch is a list, but we read and edit only maps. Below this line, the list is part of a map. */
+export const jsonPatchHeader = 'operations:\n'
+
+/**
+ * Converts the text of a block to plain JSON, and caches the result. A JSON patch gives its operations by
+ * index. Returns null for anything else that is not a map.
+ */
 export const readBlockAsJson = memoizePerObject(({ text }: UnparsedYamlBlock): JsonObject | null => {
   const content = readValues(text)
-  return content.ok ? content.values : null
+  if (content.ok) return content.values
+  const patch = readValues(jsonPatchHeader + text)
+  const operations = patch.ok ? read.list(patch.values, ['operations']) : []
+  const isJsonPatch = operations.length > 0 && operations.every((operation) => getAtPath(operation, ['op']))
+  return isJsonPatch ? Object.fromEntries(operations.entries()) : null
 })
 
 /**

@@ -14,6 +14,7 @@ import {
 } from './downloadable-patch.ts'
 import type { ClusterSource } from './find-source.ts'
 import { mergeOrderedLists } from './merge-steps.ts'
+import { wouldPatchShowSecretData } from './secret-data.ts'
 import {
   canBecomePatch,
   changesOnlyComments,
@@ -100,7 +101,7 @@ export async function writeUpgrades(
       clusterPlans,
       originalFiles: request.files,
     })
-    if (!canBecomePatch(draft)) needsManualEdits = true
+    if (!canBecomePatch(draft) || wouldShowSecretData(draft, request)) needsManualEdits = true
     if (needsManualEdits) await addManualInstructions(progress, upgrade, draft, context)
     else await addPatch(progress, upgrade, draft, context)
   }
@@ -108,6 +109,11 @@ export async function writeUpgrades(
   const { howToApplyByUpgradeId, patches, manualInstructions, changedFilesByName } = progress
   const files = manualInstructions.length > 0 ? [] : [...changedFilesByName.values()]
   return { patchesByUpgradeId: howToApplyByUpgradeId, patches, manualInstructions, files }
+}
+
+/** A pasted file is handed back whole, and gets no patch. */
+function wouldShowSecretData({ changedFiles }: UpgradeDraft, { files, isPasted }: WriteRequest): boolean {
+  return !isPasted && changedFiles.some((file) => wouldPatchShowSecretData(file, files))
 }
 
 async function addManualInstructions(
@@ -121,6 +127,8 @@ async function addManualInstructions(
     // The edit would also change other virtual clusters. The page has a choice that allows this.
     instructions.push(t`To change the others too, choose All at the top of Apply.`)
   }
+  if (wouldShowSecretData(draft, context.request))
+    instructions.push(t`There is no patch, because it would show the data of a Secret.`)
   progress.howToApplyByUpgradeId.set(upgrade.id, describeManualEdit(instructions))
   // Only the instructions of the last required upgrade are kept. For example, the files are at 0.34, and the
   // upgrades to 0.35 and 0.36 are both manual. Nothing has patched the files in between, so the instructions

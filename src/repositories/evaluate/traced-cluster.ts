@@ -1,7 +1,7 @@
 import type { ReleaseOwner, InstallerId } from '../../core/index.ts'
 import type { ImportNote, InstalledBy, ReleaseDefinition } from '../../core/exchange/import/result.ts'
 import type { ObjectFieldReader } from '../../core/exchange/import/object-fields.ts'
-import type { JsonObject, Path } from '../../core/text/json.ts'
+import type { Json, JsonObject, Path } from '../../core/text/json.ts'
 import {
   type FileLine,
   walkTracedLeaves,
@@ -96,6 +96,8 @@ export interface TracedCluster {
    * Whether some values come from a Secret. Any of these values may be secret, whatever its key is called.
    */
   readonly hasValuesFromSecret?: boolean | undefined
+  /** The content of those Secrets: parsed values files, and single values. */
+  readonly valuesFromSecrets?: readonly Json[] | undefined
   /**
    * The file with the object that installs the cluster: a HelmRelease, an Application, or a
    * kustomization.yaml.

@@ -13,7 +13,7 @@ import {
   computeEditedFiles,
   type EditedFilesResult,
 } from '../edit/write-back.ts'
-import { type ChangedFile, formatPullRequestComment } from './markdown.ts'
+import { type ChangedFile, formatPullRequestComment, hideValuesFromSecrets } from './markdown.ts'
 import type { NextUpgrade } from './next-step.ts'
 import { formatFileLine } from '../evaluate/index.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
@@ -125,7 +125,8 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
   const changedFiles = editResult.changedFiles.map((file): ChangedFile =>
     hasValuesFromSecret ? { ...file, hasValuesFromSecret } : file,
   )
-  return formatPullRequestComment(change, changedFiles, listMarkdownNotes(cluster, editResult))
+  const markdown = formatPullRequestComment(change, changedFiles, listMarkdownNotes(cluster, editResult))
+  return hideValuesFromSecrets(markdown, [cluster.importedRelease])
 }
 
 /**

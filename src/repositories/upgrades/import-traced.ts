@@ -66,6 +66,7 @@ export async function importTracedCluster(
     valuesOrigin: null,
     valuesFileText: null,
     hasValuesFromSecret: cluster.hasValuesFromSecret === true,
+    valuesFromSecrets: cluster.valuesFromSecrets,
     locateValue: hasOriginalPaths ? createValueLocator(cluster.values, getFile) : () => null,
     notes: [...importedRelease.notes, ...(cluster.importNotes ?? []), ...listUnreadableValuesNotes(cluster)],
   }

@@ -10,6 +10,8 @@ import {
   formatRunbookMarkdown,
   formatMarkdownTableRow,
 } from '../../core/operate/runbook/markdown.ts'
+import { PrivateTextRedactor } from '../../core/cluster/secrets/by-origin/private-text-redactor.ts'
+import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { redactTextAndCopies } from '../../core/exchange/share/index.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
 import {
@@ -94,6 +96,14 @@ export function formatPullRequestComment(
   if (canAppend(markdown, planSection)) markdown += planSection
   else markdown += `\n${t`The plan is too long for a comment. Run the same command with --output text.`}\n`
   return markdown
+}
+
+/** Hides the texts that releases have taken from Secrets. The command line does that for all its output. */
+export function hideValuesFromSecrets(markdown: string, releases: readonly ImportedRelease[]): string {
+  const redactor = new PrivateTextRedactor((text) => [text, escapeMarkdownText(text)])
+  const names = new Set(releases.flatMap(({ release }) => [release.name ?? '', release.namespace ?? '']))
+  for (const release of releases) redactor.addRelease(release, names)
+  return redactor.redactText(markdown)
 }
 
 /**

@@ -20,7 +20,7 @@ const enumKeys = new Set(
   podManagementPolicy podSecurityStandard protocol retentionPolicy scope type unhealthyPodEvictionPolicy verbs whenUnsatisfiable`),
 )
 
-const knownEnumValues = new Set(
+export const knownEnumValues = new Set(
   splitOnWhitespace(`auto true false Always IfNotPresent Never Parallel OrderedReady Retain Delete ReadWriteOnce ReadWriteOncePod
   ReadWriteMany ReadOnlyMany privileged baseline restricted ClusterIP NodePort LoadBalancer ClusterFirst ClusterFirstWithHostNet
   Default None Prefix Exact ImplementationSpecific TCP UDP SCTP In NotIn Exists DoesNotExist Equal NoSchedule PreferNoSchedule

@@ -17,6 +17,7 @@ import type { FoundRelease } from './found-release.ts'
 import { repairYamlForSaving } from './helm-yaml-repair.ts'
 import { createImportedValuesLocator, createSpellingLookup } from './locate-values.ts'
 import { listCompatibleMinors } from './minors.ts'
+import { readSecretContents } from './references.ts'
 import { listDuplicateKeyNotes, listSourceNotes } from './source-notes.ts'
 import { listUncertainStoreNotes } from './backing-store-note.ts'
 import { type ImportedRelease, type ImportNote, type ImportOptions, createCautionNote } from './result.ts'
@@ -242,11 +243,13 @@ function listRepairNotes({ pasteProblems, helmYamlProblems }: RepairedInput): re
  */
 function buildReferencedObjectFields(
   context: ImportContext,
-): Pick<ImportedRelease, 'usedObjects' | 'hasValuesFromSecret'> {
+): Pick<ImportedRelease, 'usedObjects' | 'hasValuesFromSecret' | 'valuesFromSecrets'> {
   const sourceObjects = context.vcluster.innerRelease.valuesSourceObjects ?? []
   const objectsFromOtherFiles = context.options.objectsFromOtherFiles ?? []
+  const secrets = [...new Set(sourceObjects)].filter(({ kind }) => kind === 'Secret')
   return {
     usedObjects: sourceObjects.filter((object) => objectsFromOtherFiles.includes(object)),
-    hasValuesFromSecret: sourceObjects.some(({ kind }) => kind === 'Secret'),
+    hasValuesFromSecret: secrets.length > 0,
+    ...(secrets.length > 0 && { valuesFromSecrets: secrets.flatMap(readSecretContents) }),
   }
 }

@@ -94,6 +94,7 @@ async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelea
     // The used objects are those from which values were taken, such as ConfigMaps.
     usedObjects: fileReleases.flatMap(({ usedObjects }) => usedObjects),
     hasValuesFromSecret: fileReleases.some(({ hasValuesFromSecret }) => hasValuesFromSecret),
+    valuesFromSecrets: fileReleases.flatMap(({ valuesFromSecrets = [] }) => valuesFromSecrets),
   }
   // A version from a header comment may be too old for the settings of the other files.
   return mergedRelease.declaredChart?.isFromHeader

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { decodeBase64 } from '../../text/go/encodings.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { mergeValuesInOrder } from '../../text/values/coalesce.ts'
-import { getAtPath } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import { readValues, getYamlErrorReason } from '../../text/values/yaml.ts'
 import { buildValuesElsewhereNote, readNonEmptyText } from './found-release.ts'
 import type { ImportNote } from './result.ts'
@@ -188,6 +188,16 @@ export function readDecodedDataKey(object: JsonObject, key: string): string | nu
   if (storedText === null) return null
   const base64WithoutWhitespace = storedText.replaceAll(/\s/g, '')
   return decodeBase64(base64WithoutWhitespace)
+}
+
+/** Returns the content under each key of a Secret, parsed if it is a values file. */
+export function readSecretContents(secret: JsonObject): readonly Json[] {
+  const keys = Object.keys({ ...read.object(secret, ['data']), ...read.object(secret, ['stringData']) })
+  return keys.map((key) => {
+    const text = readDecodedDataKey(secret, key) ?? ''
+    const parsed = readValues(text)
+    return parsed.ok ? parsed.values : text
+  })
 }
 
 export interface ReferencedValues {

@@ -1,5 +1,5 @@
 import type { InstallerDetails } from '../../config.ts'
-import type { JsonObject, Path } from '../../text/json.ts'
+import type { Json, JsonObject, Path } from '../../text/json.ts'
 import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import type { LocatedSpan } from '../../text/values/locate.ts'
@@ -23,7 +23,7 @@ export interface ReleaseNameAndNamespace {
  * fields are shared with `InstallerDetails`:
  * - `owners`: the objects that create the Application, such as an ApplicationSet.
  * - `isRendered`: Kustomize renders the chart, so Helm has no release.
- * - `timeoutMinutes`: how long Flux waits for an upgrade, if that is longer than we recommend.
+ * - `timeoutMinutes`: how long the tool waits for an upgrade, unless that is shorter than we recommend.
  */
 export interface InstalledBy
   extends ReleaseNameAndNamespace, Pick<InstallerDetails, 'owners' | 'isRendered' | 'timeoutMinutes'> {
@@ -222,6 +222,8 @@ export interface ImportedRelease {
   readonly usedObjects: readonly JsonObject[]
   /** Whether some of the values come from a Secret. */
   readonly hasValuesFromSecret: boolean
+  /** The content of those Secrets: parsed values files, and single values. */
+  readonly valuesFromSecrets?: readonly Json[] | undefined
 }
 
 /**

@@ -31,6 +31,7 @@ export const readStoredValuesFile: ReleaseReader = (objectInDocument) => {
     return buildRelease(objectInDocument, {
       ...commonFields,
       layers: { mainValues: { path: [dataField, fileName] } },
+      ...(objectKind === 'Secret' && { valuesSourceObjects: [object] }),
     })
   }
 

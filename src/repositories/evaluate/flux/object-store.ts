@@ -29,6 +29,8 @@ const anyNamespace = '*'
 
 /** The objects that a host cluster has, by kind, namespace and name. */
 export class ObjectStore {
+  /** The values of the variables that Kustomizations have taken from Secrets so far. */
+  readonly substitutedSecretTexts = new Set<string>()
   private readonly objectsByKey = new Map<string, TracedMap>()
   private readonly findInRepository: ClosestFolderObjectFinder | undefined
 

@@ -5,6 +5,7 @@ import {
   orderFluxValuesReferences,
   type ValuesReference,
 } from '../../../core/exchange/import/flux-helm-call.ts'
+import type { Json } from '../../../core/text/json.ts'
 import { hasUnreadableTextPlaceholder, replaceEncryptedValues } from '../encrypted.ts'
 import type { TracedCluster, UnreadableValuesSource } from '../traced-cluster.ts'
 import type { Repository } from '../repository.ts'
@@ -38,6 +39,7 @@ interface MergeState {
   readonly unreadableValues: UnreadableValuesSource[]
   /** Whether `values` may contain unmasked text from a Secret. Our reports then hide the values. */
   hasValuesFromSecret: boolean
+  readonly valuesFromSecrets: Json[]
   /**
    * The paths of the values files that Kustomize has put into the ConfigMaps. We can edit values in those
    * files.
@@ -61,6 +63,7 @@ export function mergeHelmReleaseValues(
     values: createTracedMap(release.location),
     unreadableValues: [],
     hasValuesFromSecret: false,
+    valuesFromSecrets: [],
     gitOpsValuesFiles: [],
   }
   const inlineValues = getTracedMap(release, ['spec', 'values']) ?? createTracedMap(release.location)
@@ -74,7 +77,15 @@ export function mergeHelmReleaseValues(
   for (const reference of referenceOrder.beforeInlineValues) mergeReference(state, reference, context)
   state.values = mergeTraced(state.values, replaceEncryptedValues(inlineValues))
   for (const reference of referenceOrder.afterInlineValues) mergeReference(state, reference, context)
+  state.valuesFromSecrets.push(...listSubstitutedSecretTexts(state.values, store))
   return state
+}
+
+/** A variable is substituted in the text of a file, so it can end up in any part of a value. */
+function listSubstitutedSecretTexts(values: TracedMap, { substitutedSecretTexts }: ObjectStore): string[] {
+  if (substitutedSecretTexts.size === 0) return []
+  const valuesText = JSON.stringify(toPlainJson(values))
+  return [...substitutedSecretTexts].filter((text) => valuesText.includes(JSON.stringify(text).slice(1, -1)))
 }
 
 function mergeReference(
@@ -93,6 +104,7 @@ function mergeReference(
   if (isSecret && referencedText.masking === 'none') state.hasValuesFromSecret = true
 
   const { targetPath, isLiteral } = reference
+  if (isSecret && targetPath !== null) state.valuesFromSecrets.push(referencedText.text.value)
   if (targetPath === null) mergeAsValuesFile(state, reference, referencedText, repository)
   else state.values = setAtTargetPath(state.values, referencedText, { targetPath, isLiteral })
 }
@@ -114,6 +126,7 @@ function mergeAsValuesFile(
 
   const parsedValues = masking === 'whole' ? null : parseValuesOrReportGap(text, repository)
   if (parsedValues) {
+    if (reference.kind === 'Secret') state.valuesFromSecrets.push(toPlainJson(parsedValues))
     state.values = mergeTraced(state.values, parsedValues)
   } else {
     const name = formatKeyReference(reference, reference.key)

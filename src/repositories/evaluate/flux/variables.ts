@@ -48,7 +48,7 @@ export function collectFluxVariables(
 
   const [firstMissingSource] = missingSources
   return {
-    get: (name) => findVariable(name, inlineVariables, sourceObjects),
+    get: (name) => findVariable(name, inlineVariables, sourceObjects, store),
     createPlaceholder: firstMissingSource
       ? (name) => createMissingVariable(name, firstMissingSource, kustomization)
       : undefined,
@@ -91,12 +91,17 @@ function findVariable(
   name: string,
   inlineVariables: TracedMap | null,
   sourceObjects: readonly TracedMap[],
+  store: ObjectStore,
 ): FluxVariable | undefined {
   const inlineValue = inlineVariables?.entries.get(name)
   if (inlineValue?.kind === 'scalar') return toVariable(inlineValue)
   for (const sourceObject of sourceObjects.toReversed()) {
     const content = readTracedDataKey(sourceObject, name)
-    if (content) return toVariable(content)
+    if (!content) continue
+    const variable = toVariable(content)
+    if (getStringOrEmpty(sourceObject, ['kind']) === 'Secret')
+      store.substitutedSecretTexts.add(variable.value)
+    return variable
   }
   return undefined
 }

@@ -1,4 +1,4 @@
-import { secretPlaceholder } from '../../core/cluster/secrets/index.ts'
+import { secretPlaceholder } from '../../../text/values/placeholders.ts'
 
 /** No secret may be shorter, because the redactor looks secrets up by a prefix of this length. */
 export const minSecretCharacters = 6
