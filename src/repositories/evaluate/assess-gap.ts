@@ -1,4 +1,4 @@
-import { textDefinesVcluster, hasVclusterWord } from './about-vcluster.ts'
+import { textDefinesVcluster, hasVclusterWord, stripYamlComments } from './about-vcluster.ts'
 import {
   findReachablePaths,
   hasFluxOrArgoApiGroup,
@@ -6,7 +6,11 @@ import {
   isKustomizationFile,
   listReferencedPaths,
 } from './referenced-paths.ts'
-import { repoUrlFieldPattern, type RepositoryReferenceIndex } from './reference-index.ts'
+import {
+  readTextUnlessMarkdown,
+  repoUrlFieldPattern,
+  type RepositoryReferenceIndex,
+} from './reference-index.ts'
 import { isTemplateFile, type Repository } from './repository.ts'
 import type { RepositoryGap } from './traced-cluster.ts'
 
@@ -122,9 +126,22 @@ function listObjectReferences(
 const sourceFieldPattern = /\b(?:chart|path|url|repoURL)["']?:[^\n,]{0,200}/gi
 
 /** Checks whether the chart, path or URL of an object is named after vCluster. */
-export function hasVclusterInSourceField(text: string): boolean {
+function hasVclusterInSourceField(text: string): boolean {
   const sourceFields = text.match(sourceFieldPattern) ?? []
   return sourceFields.some(hasVclusterWord)
+}
+
+export function mentionsVcluster(
+  file: string,
+  { repository, filesWithVclusterChartOrValues }: RepositoryReferenceIndex,
+): boolean {
+  if (filesWithVclusterChartOrValues.has(file)) return true
+  const text = stripYamlComments(readTextUnlessMarkdown(repository, file))
+  // In a Helm template, the word "vcluster" counts only in a chart, path or URL field.
+  if (isTemplateFile(repository, file)) return hasVclusterInSourceField(text)
+  // In other files, it counts anywhere. For example, a values file may say `app: vcluster`, and a template
+  // may use that value as the name of a chart.
+  return hasVclusterWord(text)
 }
 
 /** Checks whether an object has "vcluster" in a place that hints at what it installs. */

@@ -1,12 +1,8 @@
-import { hasVclusterWord, stripYamlComments } from './about-vcluster.ts'
-import { assessGap, hasVclusterInSourceField } from './assess-gap.ts'
+import { assessGap, mentionsVcluster } from './assess-gap.ts'
+import { createReachFilter } from './out-of-reach.ts'
 import { findReachablePaths } from './referenced-paths.ts'
-import {
-  indexRepositoryReferences,
-  readTextUnlessMarkdown,
-  type RepositoryReferenceIndex,
-} from './reference-index.ts'
-import { isTemplateFile, type Repository } from './repository.ts'
+import { indexRepositoryReferences, type RepositoryReferenceIndex } from './reference-index.ts'
+import type { Repository } from './repository.ts'
 import type { RepositoryGap } from './traced-cluster.ts'
 
 // A gap is a part of the repository that we could not evaluate, such as a broken file or a remote chart. Most
@@ -29,6 +25,7 @@ export function findRelevantGaps(
   const { gaps } = repository
   if (gaps.length === 0) return []
   const index = indexRepositoryReferences(repository, filesOfEvaluatedClusters)
+  const keepFilesInReach = createReachFilter(index)
   const relevantGaps: RepositoryGap[] = []
   for (const gap of gaps) {
     if (isMarkDisproved(gap, index)) continue
@@ -36,7 +33,11 @@ export function findRelevantGaps(
     // cluster.
     const { isRelevant: isLinkedToCluster, affectedPaths } = assessGap(gap, index)
     if (isLinkedToCluster || gap.isAboutVcluster || usesVclusterFile(gap, index)) {
-      relevantGaps.push(completeGap(gap, affectedPaths, index))
+      const completedGap = completeGap(gap, affectedPaths, index)
+      relevantGaps.push({
+        ...completedGap,
+        usedFiles: keepFilesInReach(gap.file, completedGap.usedFiles ?? []),
+      })
     }
   }
   return relevantGaps
@@ -52,19 +53,6 @@ function isMarkDisproved(
 ): boolean {
   if (!isAboutVcluster || !usedFiles) return false
   return !usedFiles.some((file) => mentionsVcluster(file, index))
-}
-
-function mentionsVcluster(
-  file: string,
-  { repository, filesWithVclusterChartOrValues }: RepositoryReferenceIndex,
-): boolean {
-  if (filesWithVclusterChartOrValues.has(file)) return true
-  const text = stripYamlComments(readTextUnlessMarkdown(repository, file))
-  // In a Helm template, the word "vcluster" counts only in a chart, path or URL field.
-  if (isTemplateFile(repository, file)) return hasVclusterInSourceField(text)
-  // In other files, it counts anywhere. For example, a values file may say `app: vcluster`, and a template
-  // may use that value as the name of a chart.
-  return hasVclusterWord(text)
 }
 
 /**

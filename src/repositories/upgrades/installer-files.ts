@@ -2,12 +2,15 @@ import { t } from '../../i18n/index.ts'
 import {
   type ImportNote,
   type Installation,
+  createMissingValuesNote,
   findInstallationsInFile,
+  maxLoopInstances,
 } from '../../core/exchange/import/index.ts'
 import { mayConcernVcluster } from '../evaluate/about-vcluster.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { unrollLoopOverValuesFiles } from './file-loops.ts'
 import type { FileSpan } from './installer-places.ts'
+import { findChartFolder, findLocalWrappers } from './local-wrappers.ts'
 import {
   isYamlFile,
   omitSelfContainedScripts,
@@ -50,8 +53,31 @@ export function findRepositoryInstallations(
 ): readonly LocatedInstallation[] {
   const inScripts = findScriptInstallations(textsByFilePath)
   const inTerraform = findTerraformInstallations(textsByFilePath)
-  if (shouldIncludeSelfContained) return [...inScripts, ...inTerraform]
-  return [...omitSelfContainedScripts(inScripts), ...omitSelfContainedTerraformFiles(inTerraform)]
+  const installations = [...inScripts, ...inTerraform]
+  if (shouldIncludeSelfContained) return installations
+  const needingOtherFiles = [
+    ...omitSelfContainedScripts(inScripts),
+    ...omitSelfContainedTerraformFiles(inTerraform),
+    ...installations.filter(
+      (installation) => findLocalChartFolder(installation, textsByFilePath) !== undefined,
+    ),
+  ]
+  const filePaths = new Set(needingOtherFiles.map(({ span }) => span.filePath))
+  return installations.filter(({ span }) => filePaths.has(span.filePath))
+}
+
+/** Finds the folder of the chart, if it is in the repository and does not come from a Helm repository. */
+export function findLocalChartFolder(
+  { parsedInstallation: { chart, kind }, span, moduleCallSpan }: LocatedInstallation,
+  textsByFilePath: ReadonlyMap<string, string>,
+): string | undefined {
+  if (!chart.name || chart.repository) return undefined
+  const origin = {
+    filePath: span.filePath,
+    moduleCallerPath: moduleCallSpan?.filePath,
+    isScript: kind === 'command',
+  }
+  return findChartFolder(chart.name, origin, textsByFilePath)
 }
 
 const terraformExtensionPattern = /\.(?:tf|tfvars|hcl)$/
@@ -94,14 +120,19 @@ function locateInstallation(
 function findScriptInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
 ): readonly LocatedInstallation[] {
+  const wrappers = findLocalWrappers(textsByFilePath)
   const installations: LocatedInstallation[] = []
   for (const [filePath, text] of textsByFilePath) {
     const isScript = !isTerraformFile(filePath) && isScriptOrTerraformFile(filePath, text)
-    if (!isScript || !mayConcernVcluster(text)) continue
+    if (!isScript || !wrappers.mayInstallVcluster(filePath, text)) continue
+    const isWrapperChart = (chart: string): boolean => wrappers.isWrapperChart(chart, { filePath, isScript })
     // A script that loops over values files gives one pass for each of those files. Any other script gives
     // one pass.
     for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
-      for (const parsedInstallation of findInstallationsInFile(loopPass.text, { path: filePath })) {
+      for (const parsedInstallation of findInstallationsInFile(loopPass.text, {
+        path: filePath,
+        isWrapperChart,
+      })) {
         installations.push(
           locateInstallation(parsedInstallation, filePath, [...loopPass.valuesPaths, filePath]),
         )
@@ -150,7 +181,8 @@ function findTerraformInstallations(
   const terraformFiles = [...textsByFilePath]
     .filter(([filePath]) => isTerraformFile(filePath))
     .map(([filePath, text]) => ({ filePath, text }))
-  if (!terraformFiles.some(({ text }) => mayConcernVcluster(text))) return []
+  const { mayInstallVcluster } = findLocalWrappers(textsByFilePath)
+  if (!terraformFiles.some(({ filePath, text }) => mayInstallVcluster(filePath, text))) return []
 
   // 1. Follow each call of a module.
   const modulesByFolder = groupFilesIntoModules(terraformFiles)
@@ -170,7 +202,7 @@ function findTerraformInstallations(
     .flatMap((module) => listInstallationsOfModule(module, noArguments, textsByFilePath))
     .filter(({ span }) => !coveredBlockIds.has(formatBlockId(span)))
 
-  return [...installationsFromCalls, ...remainingInstallations].map(addEmptyLoopNote)
+  return [...installationsFromCalls, ...remainingInstallations].map(addLoopNote)
 }
 
 const formatBlockId = ({ filePath, firstLine }: FileSpan): string => `${firstLine} ${filePath}`
@@ -199,7 +231,9 @@ function listInstallationsOfModule(
 ): readonly LocatedInstallation[] {
   const installations: LocatedInstallation[] = []
   for (const { filePath, text } of filesWithCharts) {
-    const importOptions = { path: filePath, objectsFromOtherFiles: fileObjects, inputs }
+    const isWrapperChart = (chart: string): boolean =>
+      findLocalWrappers(textsByFilePath).isWrapperChart(chart, { filePath, isScript: false })
+    const importOptions = { path: filePath, isWrapperChart, objectsFromOtherFiles: fileObjects, inputs }
     // A loop over the values files of a folder is expanded first, into one copy of the text for each file.
     // `findInstallationsInFile` expands all other loops.
     for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
@@ -220,7 +254,7 @@ function inheritLoopState(
 ): Installation {
   // A release whose own loop is empty is never installed, whatever the call does.
   if (parsedInstallation.unmergedInputs.loopState === 'empty') return parsedInstallation
-  const isInherited = callLoopState === 'empty' || callLoopState === 'unknown'
+  const isInherited = callLoopState === 'empty' || callLoopState === 'unknown' || callLoopState === 'too-long'
   if (!isInherited) return parsedInstallation
   return {
     ...parsedInstallation,
@@ -234,10 +268,19 @@ function inheritLoopState(
  */
 const emptyLoopNoteMark = { kind: 'changed', pathKey: 'for_each' } as const
 
-function addEmptyLoopNote(installation: LocatedInstallation): LocatedInstallation {
-  if (installation.parsedInstallation.unmergedInputs.loopState !== 'empty') return installation
+function createLoopNote({ unmergedInputs: { loopState } }: Installation): ImportNote | null {
+  if (loopState === 'too-long')
+    return createMissingValuesNote(
+      t`The loop has more than ${maxLoopInstances} instances, so they are not checked.`,
+    )
+  if (loopState !== 'empty') return null
   const message = t`Terraform does not install this release, because count is 0 or for_each is empty.`
-  const note: ImportNote = { kind: emptyLoopNoteMark.kind, path: [emptyLoopNoteMark.pathKey], message }
+  return { kind: emptyLoopNoteMark.kind, path: [emptyLoopNoteMark.pathKey], message }
+}
+
+function addLoopNote(installation: LocatedInstallation): LocatedInstallation {
+  const note = createLoopNote(installation.parsedInstallation)
+  if (!note) return installation
   return {
     ...installation,
     parsedInstallation: {

@@ -1,14 +1,17 @@
 import { installerTraitsById } from '../../core/index.ts'
-import { type EvaluatedRepository, type TracedCluster, toNormalizedPath } from '../evaluate/index.ts'
+import { getBaseName } from '../../core/text/basics.ts'
+import { type EvaluatedRepository, type TracedCluster } from '../evaluate/index.ts'
+import { hasVclusterWord } from '../evaluate/about-vcluster.ts'
 import { memoize } from '../evaluate/memoize.ts'
+import { isChartYamlFilePath } from '../evaluate/referenced-paths.ts'
 import { traceInstallation } from './installer-cluster.ts'
 import {
+  findLocalChartFolder,
   findReadmeInstallations,
   findRepositoryInstallations,
   type LocatedInstallation,
   isReadme,
 } from './installer-files.ts'
-import { listCandidatePaths } from './installer-paths.ts'
 import { createWordFinder } from './installer-places.ts'
 import {
   createValuesReader,
@@ -50,12 +53,22 @@ export function addScriptAndModuleClusters(
   const newClusters = removeDuplicates(releases).flatMap(({ installation, mergedValues }) => {
     const cluster = traceInstallation(installation, mergedValues, { findWord, getLines })
     const chartFolder = findLocalChartFolder(installation, textsByFilePath)
-    return chartFolder === undefined ? [cluster] : unwrapLocalChart(cluster, chartFolder, repository)
+    if (chartFolder === undefined) return [cluster]
+    const wrappedClusters = unwrapLocalChart(cluster, chartFolder, repository)
+    // A wrapper chart gives no cluster if its values turn the dependency off.
+    const mayBeChartCopy = hasVclusterWord(getBaseName(chartFolder))
+    return wrappedClusters.length === 0 && mayBeChartCopy ? [cluster] : wrappedClusters
   })
+
+  // The evaluation lists a wrapper chart on its own as long as it knows of nothing that installs it.
+  const installedWrappers = new Set(newClusters.flatMap(({ wrapperChart }) => wrapperChart?.valuesFile ?? []))
+  const isSeparate = ({ file, wrapperChart }: TracedCluster): boolean =>
+    !isChartYamlFilePath(file) || !installedWrappers.has(wrapperChart?.valuesFile ?? '')
 
   return {
     ...repository,
-    clusters: [...repository.clusters, ...newClusters],
+    clusters: [...repository.clusters.filter(isSeparate), ...newClusters],
+    unreferencedClusters: repository.unreferencedClusters.filter(isSeparate),
     // A covered file need not be read again on its own.
     isFileCoveredByEvaluation: (filePath) =>
       usedFilePaths.has(filePath) || repository.isFileCoveredByEvaluation(filePath),
@@ -156,24 +169,9 @@ function findPatternOfUnknownName({ parsedInstallation }: LocatedInstallation): 
   return toNameWithWildcards(nameAsWritten)
 }
 
-/** Finds the folder of the chart, if it is in the repository and does not come from a Helm repository. */
-function findLocalChartFolder(
-  { parsedInstallation: { chart, kind }, span, moduleCallSpan }: LocatedInstallation,
-  textsByFilePath: TextsByFilePath,
-): string | undefined {
-  const mayBeLocalFolder = !chart.repository && chart.name?.includes('/')
-  if (!chart.name || !mayBeLocalFolder) return undefined
-  const candidateFolders = listCandidatePaths(chart.name, {
-    filePath: span.filePath,
-    moduleCallerPath: moduleCallSpan?.filePath,
-    isScript: kind === 'command',
-  })
-  return candidateFolders.find((folder) => textsByFilePath.has(toNormalizedPath(folder, 'Chart.yaml')))
-}
-
 /**
  * Returns the virtual clusters that a chart in the repository installs. A "wrapper chart" has vCluster as a
- * dependency, and gives one cluster for each such dependency. Any other chart gives `cluster` itself.
+ * dependency, and gives one cluster for each such dependency.
  */
 function unwrapLocalChart(
   cluster: TracedCluster,
@@ -181,7 +179,6 @@ function unwrapLocalChart(
   repository: EvaluatedRepository,
 ): readonly TracedCluster[] {
   const wrappedClusters = repository.listWrapperClusters(chartFolder, cluster.values)
-  if (wrappedClusters.length === 0) return [cluster]
   // The wizard can print its own Helm command, but only for a cluster without "unknown inputs". For the
   // user's command, the rest of the wrapper chart is such an input: our command would install only vCluster.
   const isInstalledByCommand = installerTraitsById[cluster.tool].isCommand === true

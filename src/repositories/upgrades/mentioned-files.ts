@@ -45,6 +45,7 @@ export function listMentionedFiles(
     if (filePath === ownFilePath) return false
     if (words.has(getBaseName(filePath))) return true
     if (fileEndings.some((ending) => filePath.endsWith(ending))) return true
+    if (/\.md$/i.test(filePath)) return false
     const parentFolderNames = filePath.split('/').slice(0, -1)
     return parentFolderNames.some((name) => folderNames.has(name))
   })

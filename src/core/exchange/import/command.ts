@@ -3,6 +3,7 @@ import { parseHelmInstallCommand } from './helm-command.ts'
 import type { ShellCommand } from './shell.ts'
 import { parseVclusterCreateCommand } from './vcluster-command.ts'
 import type { InstallCommand } from './install-command.ts'
+import type { ChartTest } from './vcluster-chart-name.ts'
 
 // Recognises the commands that install vCluster: `helm install`, `helm upgrade`, `helm template` and
 // `vcluster create`.
@@ -21,14 +22,18 @@ const minWordsInPunctuatedSentence = 3
  * Reads a command. Returns null if it does not install vCluster.
  * @param cliVersion the version of the vcluster CLI, which installs the chart of the same version by default
  */
-export function parseInstallCommand(command: ShellCommand, cliVersion: string | null): InstallCommand | null {
+export function parseInstallCommand(
+  command: ShellCommand,
+  cliVersion: string | null,
+  installsVcluster?: ChartTest,
+): InstallCommand | null {
   const [program, ...argumentWords] = command.words
   const options = parseCommandOptions(argumentWords)
   const isHelpRequest = options.isSwitchOn('help') || options.isSwitchOn('h')
   if (isHelpRequest || isSentence(argumentWords)) return null
   return program === 'vcluster'
     ? parseVclusterCreateCommand(options, cliVersion)
-    : parseHelmInstallCommand(options)
+    : parseHelmInstallCommand(options, installsVcluster)
 }
 
 /**

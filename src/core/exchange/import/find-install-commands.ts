@@ -5,6 +5,7 @@ import type { FileWrite } from './inline-files.ts'
 import { detectOtherLanguage } from './other-language.ts'
 import { findShellCommands, type ShellCommand } from './shell.ts'
 import { expandShellVariables, type ShellVariableLookup } from './shell-words.ts'
+import type { ChartTest } from './vcluster-chart-name.ts'
 
 // Finds the commands that install vCluster in the text of a script or guide.
 
@@ -22,6 +23,7 @@ export interface SearchedScript {
   readonly inlineFiles: readonly FileWrite[]
   /** Whether one of the inline files contains values for vCluster. */
   readonly showsValues: boolean
+  readonly installsVcluster?: ChartTest | undefined
 }
 
 interface CommandSearchResult {
@@ -71,14 +73,14 @@ function findDownloadedCliVersion({ text, getLineVariables }: SearchedScript): s
  */
 function pickInstallCommands(
   shellCommands: readonly ShellCommand[],
-  { inlineFiles }: SearchedScript,
+  { inlineFiles, installsVcluster }: SearchedScript,
   cliVersion: string | null,
 ): readonly FoundCommand[] {
   const printedLineIndexes = collectLineIndexes(inlineFiles.filter((inlineFile) => inlineFile.isOnlyPrinted))
   const commands: FoundCommand[] = []
   for (const shellCommand of shellCommands) {
     if (printedLineIndexes.has(shellCommand.firstLineIndex)) continue
-    const installCommand = parseInstallCommand(shellCommand, cliVersion)
+    const installCommand = parseInstallCommand(shellCommand, cliVersion, installsVcluster)
     if (installCommand) commands.push({ ...shellCommand, ...installCommand })
   }
   return commands

@@ -17,6 +17,7 @@ import {
 import type { ImportFailure } from './result.ts'
 import { readStoredValuesFile } from './stored-values-file.ts'
 import { buildRelease, type ValueLayers } from './value-layers.ts'
+import type { ChartTest } from './vcluster-chart-name.ts'
 
 // Searches a YAML document for vCluster releases of tools that have no reader of their own, such as Helmfile,
 // Kustomize, Rancher Fleet and Crossplane.
@@ -36,6 +37,7 @@ const maxSearchDepth = 10
 export function findReleasesInYamlMaps(
   { value: documentValue, document }: ParsedDocument,
   kubernetesObjects: readonly JsonObject[],
+  installsVcluster?: ChartTest,
 ): readonly ReleaseResult[] {
   const search = (value: Json, path: Path): readonly ReleaseResult[] => {
     if (typeof value !== 'object' || value === null || path.length > maxSearchDepth) return []
@@ -46,7 +48,7 @@ export function findReleasesInYamlMaps(
       const result =
         readHelmListItem(candidate, kubernetesObjects) ??
         readHelmStatusOutput(candidate, kubernetesObjects) ??
-        readReleaseMap(candidate, kubernetesObjects) ??
+        readReleaseMap(candidate, kubernetesObjects, installsVcluster) ??
         // A ConfigMap or Secret that contains a values file counts as a release too.
         readStoredValuesFile(candidate, kubernetesObjects)
       if (result) return [result]
@@ -68,13 +70,14 @@ function isHelmfile(documentValue: Json): boolean {
 function readReleaseMap(
   candidate: ObjectInDocument,
   kubernetesObjects: readonly JsonObject[],
+  installsVcluster?: ChartTest,
 ): ReleaseResult | null {
   const { documentValue } = candidate
   // In a Helmfile, a release can inherit fields from a template. The map is copied only if it inherits any.
   const releaseMap = applyHelmfileInheritance(candidate.object, documentValue)
   const hasInheritedFields = releaseMap !== candidate.object
 
-  const chart = findVclusterChart(releaseMap)
+  const chart = findVclusterChart(releaseMap, installsVcluster)
   if (!chart) return null
   const namespace = readNamespace(releaseMap, documentValue)
   const releaseValues = readReleaseMapValues(releaseMap, namespace, kubernetesObjects)

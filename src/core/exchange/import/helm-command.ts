@@ -7,7 +7,7 @@ import {
 } from './command-options.ts'
 import { buildPostRendererNote, keepLiteralNameAndNamespace } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
-import { isLoftChartRepository, isVclusterChart } from './vcluster-chart-name.ts'
+import { type ChartTest, isLoftChartRepository, isVclusterChart } from './vcluster-chart-name.ts'
 import type { ImportNote } from './result.ts'
 import type { InstallCommand } from './install-command.ts'
 
@@ -48,12 +48,19 @@ const vclusterChartVariablePattern = /^\$\{vcluster_chart\w*\}$/i
 const loftRepositoryAliasPattern = /^loft(?:-sh)?\//
 
 /** Returns null if the command does something else, or installs another chart than vCluster. */
-export function parseHelmInstallCommand(options: ParsedCommandOptions): InstallCommand | null {
+export function parseHelmInstallCommand(
+  options: ParsedCommandOptions,
+  installsVcluster: ChartTest = isVclusterChart,
+): InstallCommand | null {
   const invocation = parseInvocation(options.positionalArguments)
   if (!invocation) return null
   const repository = options.getLastValue('repo')
   const setOptions = collectSetOptions(options)
-  const operands = parseOperands(invocation.operands, hasVclusterOptions(repository, setOptions))
+  const operands = parseOperands(
+    invocation.operands,
+    hasVclusterOptions(repository, setOptions),
+    installsVcluster,
+  )
   if (!operands) return null
 
   const { releaseName, chartName, chartTag, extraVariables } = operands
@@ -95,8 +102,13 @@ function hasVclusterOptions(repository: string | null, setOptions: readonly SetO
  * chart is not vCluster.
  * @param areOptionsForVcluster whether the options show that a chart in a variable is vCluster
  */
-function parseOperands(words: readonly string[], areOptionsForVcluster: boolean): HelmOperands | null {
-  const chartIndex = findNamedChartIndex(words) ?? findChartVariableIndex(words, areOptionsForVcluster)
+function parseOperands(
+  words: readonly string[],
+  areOptionsForVcluster: boolean,
+  installsVcluster: ChartTest,
+): HelmOperands | null {
+  const chartIndex =
+    findNamedChartIndex(words, installsVcluster) ?? findChartVariableIndex(words, areOptionsForVcluster)
   if (chartIndex === null) return null
   const { chartName = '', chartTag = null } = chartAndTagPattern.exec(words[chartIndex] ?? '')?.groups ?? {}
 
@@ -113,8 +125,8 @@ function parseOperands(words: readonly string[], areOptionsForVcluster: boolean)
 }
 
 /** Finds the last word that names the vCluster chart. */
-function findNamedChartIndex(words: readonly string[]): number | null {
-  const index = words.findLastIndex((word) => isVclusterChart(word.replace(trailingTagPattern, '')))
+function findNamedChartIndex(words: readonly string[], installsVcluster: ChartTest): number | null {
+  const index = words.findLastIndex((word) => installsVcluster(word.replace(trailingTagPattern, '')))
   if (index < 0) return null
   // In `helm install vcluster ${CHART}`, it is the release that is called vcluster.
   const isReleaseName = index === 0 && words.length > 1 && !words[0]?.includes('/')

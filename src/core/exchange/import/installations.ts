@@ -3,7 +3,7 @@ import { inputLimits } from '../../text/values/limits.ts'
 import type { FoundRelease, ReleaseInputs } from './found-release.ts'
 import { readDocuments } from './read-documents.ts'
 import { applyDefaultChartVersion } from './default-chart-version.ts'
-import { resolveChartOfArchive, isVclusterChart } from './vcluster-chart-name.ts'
+import { type ChartTest, resolveChartOfArchive, isVclusterChart } from './vcluster-chart-name.ts'
 import { findReleasesThatScriptInstalls } from './script.ts'
 import { unrollLoops } from './shell-loops.ts'
 import { readTerraform, type TerraformOptions } from './terraform.ts'
@@ -18,7 +18,7 @@ import { findReleasesInYamlMaps } from './generic-release.ts'
  */
 export type Installation = FoundRelease & { readonly unmergedInputs: ReleaseInputs }
 
-type FileOptions = TerraformOptions & { readonly path: string }
+type FileOptions = TerraformOptions & { readonly path: string; readonly isWrapperChart?: ChartTest }
 
 const terraformFilePattern = /\.(?:tf|hcl)$/
 const yamlFilePattern = /\.ya?ml$/
@@ -30,18 +30,29 @@ const helmfileReleasesKeyPattern = /^releases:/m
  */
 export function findInstallationsInFile(text: string, options: FileOptions): readonly Installation[] {
   if (text.length > inputLimits.textCharacters) return []
-  const vclusterReleases = findReleasesOfAnyChart(text, options).filter(isVclusterRelease)
+  const installsVcluster: ChartTest = (chart) =>
+    isVclusterChart(chart) || options.isWrapperChart?.(chart) === true
+  // The parser of shell commands has already dropped the commands that install other charts.
+  const vclusterReleases = findReleasesOfAnyChart(text, options, installsVcluster).filter(
+    ({ chart, kind }) => kind === 'command' || installsVcluster(chart.name ?? ''),
+  )
   // A version may also come from a default, as in `${VERSION:-0.33.1}`, or from a name such as
   // `vcluster-0.36.1.tgz`.
   const versionedReleases = vclusterReleases.map(applyDefaultChartVersion).map(resolveChartOfArchive)
   return versionedReleases.filter(hasUnmergedInputs)
 }
 
-function findReleasesOfAnyChart(text: string, options: FileOptions): readonly FoundRelease[] {
+function findReleasesOfAnyChart(
+  text: string,
+  options: FileOptions,
+  installsVcluster: ChartTest,
+): readonly FoundRelease[] {
   if (terraformFilePattern.test(options.path)) return findTerraformReleases(text, options)
-  if (helmfileReleasesKeyPattern.test(text)) return findHelmfileReleases(text)
+  if (helmfileReleasesKeyPattern.test(text)) return findHelmfileReleases(text, installsVcluster)
   const isYaml = yamlFilePattern.test(options.path)
-  return unrollLoops(text).flatMap((script) => findReleasesThatScriptInstalls(script, isYaml))
+  return unrollLoops(text).flatMap((script) =>
+    findReleasesThatScriptInstalls(script, isYaml, installsVcluster),
+  )
 }
 
 function findTerraformReleases(text: string, options: TerraformOptions): readonly FoundRelease[] {
@@ -49,19 +60,16 @@ function findTerraformReleases(text: string, options: TerraformOptions): readonl
   return result.ok ? result.releases : []
 }
 
-function findHelmfileReleases(text: string): readonly FoundRelease[] {
+function findHelmfileReleases(text: string, installsVcluster: ChartTest): readonly FoundRelease[] {
   const { parsedDocuments } = readDocuments(splitDocuments(text).slice(0, inputLimits.documents))
   // With some tools, a release takes values from Kubernetes objects, such as ConfigMaps. A Helmfile has none.
   const objectsWithValues = [] as const
-  const results = parsedDocuments.flatMap((document) => findReleasesInYamlMaps(document, objectsWithValues))
+  const results = parsedDocuments.flatMap((document) =>
+    findReleasesInYamlMaps(document, objectsWithValues, installsVcluster),
+  )
   // If one release cannot be read, the whole file yields no releases. The error is not reported here, but
   // when the file is imported.
   return results.every((result) => result.ok) ? results : []
-}
-
-function isVclusterRelease({ chart, kind }: FoundRelease): boolean {
-  // The parser of shell commands has already dropped the commands that install other charts.
-  return kind === 'command' || isVclusterChart(chart.name ?? '')
 }
 
 /**

@@ -2,7 +2,7 @@ import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { readNonEmptyText, readVersionText } from './found-release.ts'
 import type { ObjectInDocument } from './read-documents.ts'
-import { isVclusterChart } from './vcluster-chart-name.ts'
+import { type ChartTest, isVclusterChart } from './vcluster-chart-name.ts'
 
 // Reads the chart, name and namespace of a release from a "release map". That is the map in which a tool such
 // as Helmfile or Kustomize describes a release.
@@ -42,18 +42,22 @@ interface Chart {
 }
 
 /** Returns the chart that a map names in one of `nameFields`, or null if it is not the vCluster chart. */
-function readVclusterChart(map: JsonObject, nameFields: readonly string[]): Chart | null {
+function readVclusterChart(
+  map: JsonObject,
+  nameFields: readonly string[],
+  installsVcluster: ChartTest = isVclusterChart,
+): Chart | null {
   const name = nameFields
     .map((field) => readNonEmptyText(map, [field]))
-    .find((text) => text !== null && isVclusterChart(text))
+    .find((text) => text !== null && installsVcluster(text))
   return name ? { name, version: readVersion(map) } : null
 }
 
 /** Returns the chart of a release map, or null if it is not the vCluster chart. */
-export function findVclusterChart(releaseMap: JsonObject): Chart | null {
+export function findVclusterChart(releaseMap: JsonObject, installsVcluster?: ChartTest): Chart | null {
   // 1. The release map names the chart directly: `{ chart: loft/vcluster, version: 0.36.1 }`.
   const chartMap = releaseMap['chart']
-  if (!isObject(chartMap)) return readVclusterChart(releaseMap, [...chartFields, 'name'])
+  if (!isObject(chartMap)) return readVclusterChart(releaseMap, [...chartFields, 'name'], installsVcluster)
 
   // Otherwise, the chart has a map of its own. Only there, `url` is the address of the chart and not of a
   // repository.

@@ -7,6 +7,7 @@ import { createImportFailure, type ImportFailure } from './result.ts'
 import type { ValuesFormat } from './values-format.ts'
 import { createVariableLookupByLine } from './variables.ts'
 import { type FileWrite, findInlineFiles } from './inline-files.ts'
+import type { ChartTest } from './vcluster-chart-name.ts'
 
 // Works out the values of each command in a script or guide that installs vCluster.
 //
@@ -18,6 +19,7 @@ interface ScriptOptions {
   /** Whether the text is YAML, such as a workflow. */
   readonly isYaml: boolean
   readonly detectFormat: (inlineFile: FileWrite) => ValuesFormat
+  readonly installsVcluster?: ChartTest | undefined
 }
 
 interface Installation {
@@ -76,7 +78,7 @@ const maxCommands = 1000
 /** Returns each command that installs vCluster with its release, in the order of the text. */
 export function evaluateInstallCommands(
   text: string,
-  { isYaml, detectFormat }: ScriptOptions,
+  { isYaml, detectFormat, installsVcluster }: ScriptOptions,
 ): EvaluatedScript | ImportFailure {
   // 1. Find the inline files.
   const getLineVariables = createVariableLookupByLine(text)
@@ -85,7 +87,14 @@ export function evaluateInstallCommands(
 
   // 2. Find the commands. If a guide shows values, the search prefers the commands that take a values file.
   const showsValues = filesByFormat.current.length > 0
-  const script: SearchedScript = { text, isYaml, getLineVariables, inlineFiles, showsValues }
+  const script: SearchedScript = {
+    text,
+    isYaml,
+    getLineVariables,
+    inlineFiles,
+    showsValues,
+    installsVcluster,
+  }
   const { commands: allCommands, areCommandsOnlyQuoted } = findInstallCommands(script)
   const commands = dropRedundantPreviews(allCommands)
   if (commands.length > maxCommands) {

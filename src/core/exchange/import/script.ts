@@ -8,6 +8,7 @@ import { readTemplatedValues } from './templates.ts'
 import { wrapValuesAsRelease } from './values-file.ts'
 import { detectValuesFormat, type ValuesFormat } from './values-format.ts'
 import type { FileWrite } from './inline-files.ts'
+import type { ChartTest } from './vcluster-chart-name.ts'
 
 // Finds vCluster releases in a shell script or a guide. `readPastedScriptOrGuide` is lenient, because the
 // user wants to import something from the text. `findReleasesThatScriptInstalls` is strict, and only counts
@@ -120,10 +121,14 @@ function listUnusedValuesNotes(
  * `helm upgrade --reuse-values` builds on the previous command for the same release. The two commands then
  * give one combined release.
  */
-export function findReleasesThatScriptInstalls(text: string, isYaml: boolean): readonly FoundRelease[] {
+export function findReleasesThatScriptInstalls(
+  text: string,
+  isYaml: boolean,
+  installsVcluster: ChartTest,
+): readonly FoundRelease[] {
   // An inline file that merely looks like values must not count here. So every inline file is declared
   // `unrelated` to vCluster, and is read only if a command names it.
-  const script = evaluateInstallCommands(text, { isYaml, detectFormat: () => 'unrelated' })
+  const script = evaluateInstallCommands(text, { isYaml, detectFormat: () => 'unrelated', installsVcluster })
   if (!script.ok) return []
   // A command that a sentence quotes in backticks is never run.
   if (script.areCommandsOnlyQuoted) return []

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { mergePatch } from '../merge-patch.ts'
-import { metadataNamePath, type Repository } from '../repository.ts'
+import { metadataNamePath, type Repository, toNormalizedPath } from '../repository.ts'
 import { parseEmbeddedValues } from '../read-traced.ts'
 import {
   getTracedValue,
@@ -24,6 +24,7 @@ import {
   tryEvaluating,
 } from './not-evaluated.ts'
 import { createParameterRenderer, type ParameterRenderer } from './parameter-templates.ts'
+import { isLeafChart } from './repository-chart.ts'
 
 // Expands an Argo CD ApplicationSet into its Applications. Each generator yields sets of parameters, and each
 // set is filled into the template. Source: argoproj/argo-cd, applicationset/controllers/template.
@@ -74,7 +75,10 @@ export function generateApplications(
     applications.length === 0 && problems.some((problem) => problem instanceof ExternalGeneratorError)
   // A generator may need data that we do not have, such as the list of host clusters. If the release does not
   // depend on that data, the unfilled template stands for all Applications.
-  if (needsExternalData && alwaysInstallsSameRelease(applicationSet)) {
+  if (
+    needsExternalData &&
+    (alwaysInstallsSameRelease(applicationSet) || alwaysInstallsSameWrapper(applicationSet, repository))
+  ) {
     return { applications: [createApplication(getCommonTemplate(applicationSet), applicationSet)], problems }
   }
   return { applications, problems }
@@ -188,6 +192,21 @@ function alwaysInstallsSameRelease(applicationSet: TracedMap): boolean {
     const releaseName =
       getTracedString(source, ['helm', 'releaseName']) ?? getTracedString(template, metadataNamePath)
     return isConstant(releaseName)
+  })
+}
+
+/**
+ * Checks whether all Applications install one chart of the repository with the same values. Their names and
+ * namespaces may differ. Read on its own, the ApplicationSet would show neither the version nor the values.
+ */
+function alwaysInstallsSameWrapper(applicationSet: TracedMap, repository: Repository): boolean {
+  if (findTemplatePatch(applicationSet)) return false
+  return listApplicationSources(getCommonTemplate(applicationSet)).every((source) => {
+    if (isReferenceOnlySource(source)) return true
+    const path = getTracedString(source, ['path'])
+    if (!path || !isLeafChart(repository, toNormalizedPath(path.value))) return false
+    const helmFields = [...(getTracedMap(source, ['helm'])?.entries ?? [])]
+    return helmFields.every(([field, value]) => field === 'releaseName' || isConstant(value))
   })
 }
 

@@ -444,7 +444,11 @@ test('evaluates no release of an unknown generator if a key of its values is a t
 
 test.each([
   ['values files', onEachHost(withFile('hosts/{{name}}/values.yaml')), ['hosts/eu', 'hosts/us']],
-  ['a chart and those that it contains', onEachHost('path: charts/team'), ['charts/team', 'charts/base']],
+  [
+    'a chart and those that it contains',
+    onEachHost(`path: charts/team, helm: { values: '{{values}}' }`),
+    ['charts/team', 'charts/base'],
+  ],
   [
     'the folders of a generator',
     onEachHost(

@@ -10,7 +10,7 @@ import {
   type TracedMap,
 } from '../traced.ts'
 import { listApplicationSources } from './application.ts'
-import { listLocalSubchartFolders } from './repository-chart.ts'
+import { isLeafChart, listLocalSubchartFolders } from './repository-chart.ts'
 
 // Guesses which files an Argo CD Application or ApplicationSet uses when we cannot evaluate it. Each template
 // parameter in its paths is treated as a wildcard.
@@ -40,9 +40,14 @@ function isSpecificGlob(glob: string): boolean {
 
 /** Lists the folders that an ApplicationSet might install, and the paths directly in them. */
 export function guessInstalledPaths(applicationSet: TracedMap, repository: Repository): readonly string[] {
-  return listSources(applicationSet)
-    .flatMap((source) => guessSourceFolders(source, repository))
-    .flatMap((folder) => [folder, ...repository.listFolder(folder)])
+  return listSources(applicationSet).flatMap((source) => {
+    const isPathKnown = !getStringOrEmpty(source, ['path']).includes('{{')
+    return guessSourceFolders(source, repository).flatMap((folder) => {
+      // A wrapper chart that is certainly installed is still evaluated on its own, to find its version.
+      const isEvaluatedAlone = isPathKnown && isLeafChart(repository, folder)
+      return [...(isEvaluatedAlone ? [] : [folder]), ...repository.listFolder(folder)]
+    })
+  })
 }
 
 /** For the limit on the work for a repository, this many files count as one step. */

@@ -220,6 +220,10 @@ export function canRenderInstallerObjects(repository: Repository, folder: string
   return hasInstallerObjects
 }
 
+/** Checks for a chart that renders no installer objects, so that only its dependencies can be vCluster. */
+export const isLeafChart = (repository: Repository, folder: string): boolean =>
+  isChartFolder(repository, folder) && !canRenderInstallerObjects(repository, folder)
+
 function hasInstallerTemplate(repository: Repository, folder: string): boolean {
   const templatePaths = listFilesRecursively(repository, toNormalizedPath(folder, 'templates'))
   return templatePaths.some((filePath) => installerKindPattern.test(repository.files.get(filePath) ?? ''))
