@@ -16,8 +16,7 @@ import {
   type TextWithNewValues,
   writeValuesBackOrExtract,
 } from '../core/exchange/import/index.ts'
-import { findPrivateTextsNewToFile } from '../core/cluster/secrets/by-origin/private-texts.ts'
-import { listSecrets } from '../core/cluster/secrets/index.ts'
+import { findPrivateTextsNewToFile, listSecrets } from '../core/cluster/secrets/index.ts'
 import { addsSecretToCommittableFile, type ValuesSource, type NamedFile } from '../repositories/index.ts'
 import { loadChartOption, chooseImportTarget } from './charts.ts'
 import { type NamedText, type PathOrText, type ReadingIo, helmTemplateDefaults } from './command.ts'

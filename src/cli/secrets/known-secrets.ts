@@ -1,7 +1,10 @@
 import { isObject, type Json, type JsonObject } from '../../core/index.ts'
-import { secretPlaceholder } from '../../core/cluster/secrets/index.ts'
-import { PrivateTextRedactor } from '../../core/cluster/secrets/by-origin/private-text-redactor.ts'
-import { minSecretCharacters, SecretRedactor } from '../../core/cluster/secrets/by-origin/secret-redactor.ts'
+import {
+  secretPlaceholder,
+  PrivateTextRedactor,
+  minSecretCharacters,
+  SecretRedactor,
+} from '../../core/cluster/secrets/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { findNestedSecrets, listEscapedAndEncodedForms } from './find-secrets.ts'
 

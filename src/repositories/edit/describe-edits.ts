@@ -1,6 +1,5 @@
 import { formatPatch } from 'diff'
-import { findPrivateTexts } from '../../core/cluster/secrets/by-origin/private-texts.ts'
-import { redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
+import { findPrivateTexts, redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 import {
   diffValues,
   isSameJson,

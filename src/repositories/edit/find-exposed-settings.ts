@@ -1,5 +1,4 @@
-import { findPrivateTextsNewToFile } from '../../core/cluster/secrets/by-origin/private-texts.ts'
-import { listSecrets } from '../../core/cluster/secrets/index.ts'
+import { findPrivateTextsNewToFile, listSecrets } from '../../core/cluster/secrets/index.ts'
 import { isObject, type Json, type Path, type PathChange, setAtPath } from '../../core/index.ts'
 import { getTracedValue } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'

@@ -1,5 +1,4 @@
-import { findPrivateTexts } from '../../core/cluster/secrets/by-origin/private-texts.ts'
-import { listSecrets } from '../../core/cluster/secrets/index.ts'
+import { findPrivateTexts, listSecrets } from '../../core/cluster/secrets/index.ts'
 import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
 import { getAtPath, isSameJson, type Json, type Path, type PathChange, setAtPath } from '../../core/index.ts'
 import { getBaseName } from '../../core/text/basics.ts'

@@ -10,7 +10,7 @@ import {
   formatRunbookMarkdown,
   formatMarkdownTableRow,
 } from '../../core/operate/runbook/markdown.ts'
-import { PrivateTextRedactor } from '../../core/cluster/secrets/by-origin/private-text-redactor.ts'
+import { PrivateTextRedactor } from '../../core/cluster/secrets/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { redactTextAndCopies } from '../../core/exchange/share/index.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
