@@ -70,5 +70,5 @@ export function omitSelfContainedTerraformFiles<Item extends InstallationInFile>
 function isInEvaluatedLoop({ unmergedInputs: { loopState } }: Installation): boolean {
   const isItemOfLoop = loopState === 'item'
   const isInEmptyLoop = loopState === 'empty'
-  return isItemOfLoop || isInEmptyLoop
+  return isItemOfLoop || isInEmptyLoop || loopState === 'too-long'
 }

@@ -79,7 +79,7 @@ function getInstallationInputs(
   return {
     filePath,
     releaseName: release.name,
-    isInUnknownLoop: loopState === 'unknown',
+    isInUnknownLoop: loopState === 'unknown' || loopState === 'too-long',
     fingerprint,
     mentionedFiles: listMentionedFiles(fingerprint, filePath, textsByFilePath),
   }

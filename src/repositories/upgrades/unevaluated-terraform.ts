@@ -88,7 +88,7 @@ export function fingerprintTerraformRelease(
     moduleArguments,
     unknowns: unevaluatedExpressions,
     loopItems: [blockLoopItem, callLoopItem],
-    hasUnknownLoop: loopState === 'unknown',
+    hasUnknownLoop: loopState === 'unknown' || loopState === 'too-long',
   })
 }
 

@@ -111,6 +111,8 @@ export interface ReleaseInputs extends LineSpan {
 export type TerraformLoopState =
   /** The block has no loop. */
   | 'none'
+  /** The loop has more items than we read. */
+  | 'too-long'
   /** This is one iteration of the loop. */
   | 'item'
   /** The loop has no items. */

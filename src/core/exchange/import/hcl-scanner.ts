@@ -1,4 +1,5 @@
 import { measureIndent } from '../../text/basics.ts'
+import { findClosingOffset, hasUnclosedInterpolation } from './hcl-templates.ts'
 
 // Reads the smallest parts of Terraform's language (HCL) from a text: comments, punctuation, strings and
 // heredocs. The parser in `hcl.ts` builds maps, lists and blocks from them. Source: HCL native syntax
@@ -17,11 +18,8 @@ export interface Heredoc {
 /** Matches any amount of white space and comments, including none. */
 const spaceAndCommentsPattern = /(?:\s|#[^\n]*|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y
 const restOfLinePattern = /.*/y
+const blockCommentPattern = /\/\*[\s\S]*?(?:\*\/|$)/y
 
-/**
- * Matches a string such as `"a\"b"`. Inside `${…}` and `%{…}`, quotes need no escape: `"a-${lower("B")}"`.
- */
-const quotedStringPattern = /"(?:\\.|[$%]\{(?:[^{}"]|"(?:\\.|[^"\\])*")*\}|[^"\\\n])*"/y
 /** Matches a Unicode escape with four digits, or a backslash with one character, such as `\n`. */
 const backslashEscapePattern = /\\u(?<hexCode>[\da-fA-F]{4})|\\(?<letter>.)/g
 const charactersByEscapeLetter: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
@@ -29,7 +27,7 @@ const charactersByEscapeLetter: Readonly<Record<string, string>> = { n: '\n', r:
 const escapedTemplateStartPattern = /(?<sign>[$%])\k<sign>\{/g
 
 /** Matches `<<YAML` or `<<-YAML` with the rest of its line. */
-const heredocOpeningPattern = /<<(?<dash>-)?(?<marker>[A-Za-z_]\w*)[ \t]*\r?\n/y
+const heredocOpeningPattern = /<<(?<dash>-)?(?<marker>[A-Za-z_][\w-]*)[ \t]*\r?\n/y
 /** Keeps the smallest indentation finite if all lines of a heredoc are blank. */
 const maxHeredocIndent = 1000
 
@@ -43,6 +41,8 @@ export class HclScanner {
   offset: number
   /** The heredocs that were read so far. */
   readonly heredocs: Heredoc[] = []
+  /** Whether a string, heredoc or interpolation was not closed, which makes the whole block invalid. */
+  hasUnclosedText = false
 
   constructor(text: string, offset: number) {
     this.text = text
@@ -80,28 +80,41 @@ export class HclScanner {
 
   /** Returns the content of a string, or undefined if it is not closed. */
   readQuotedString(): string | undefined {
-    const quotedString = this.consumeText(quotedStringPattern)
-    if (quotedString === undefined) return undefined
-    const escapedContent = quotedString.slice(1, -1)
+    const end = findClosingOffset(this.text, this.offset)
+    if (end === null) return this.#markUnclosed()
+    const escapedContent = this.text.slice(this.offset + 1, end - 1)
+    this.offset = end
     return unescapeTemplateStarts(unescapeBackslashes(escapedContent))
   }
 
   /** Returns the content of a heredoc, or undefined if its opening is invalid or it is not closed. */
   readHeredoc(): string | undefined {
+    const heredoc = this.#consumeHeredoc()
+    if (!heredoc) return undefined
+    this.heredocs.push(heredoc)
+    return unescapeTemplateStarts(heredoc.text)
+  }
+
+  #markUnclosed(): undefined {
+    this.hasUnclosedText = true
+  }
+
+  #consumeHeredoc(): Heredoc | undefined {
     const opening = this.consumeMatch(heredocOpeningPattern)?.groups
     if (!opening) return undefined
     const remainingText = this.text.slice(this.offset)
     const closingLinePattern = new RegExp(`^[ \\t]*${opening['marker']}[ \\t]*\\r?$`, 'm')
     const closingLine = closingLinePattern.exec(remainingText)
-    if (!closingLine) return undefined
+    if (!closingLine) return this.#markUnclosed()
 
     const lines = remainingText.slice(0, closingLine.index).split('\n')
     const shouldRemoveIndent = opening['dash'] !== undefined
     const indent = shouldRemoveIndent ? measureCommonIndent(lines) : 0
     const text = lines.map((line) => line.slice(Math.min(indent, measureIndent(line)))).join('\n')
-    this.heredocs.push({ text, start: this.offset, indent })
+    if (hasUnclosedInterpolation(text)) return this.#markUnclosed()
+    const start = this.offset
     this.offset += closingLine.index + closingLine[0].length
-    return unescapeTemplateStarts(text)
+    return { text, start, indent }
   }
 
   /**
@@ -113,7 +126,7 @@ export class HclScanner {
     // The text is copied to `source` in pieces, between the comments. The next piece starts here.
     let uncopiedOffset = this.offset
     let bracketDepth = 0
-    while (this.offset < this.text.length) {
+    while (this.offset < this.text.length && !this.hasUnclosedText) {
       const character = this.text.charAt(this.offset)
       const isComment = character === '#' || this.startsWith('//')
       if (bracketDepth === 0 && (isComment || expressionTerminators.includes(character))) break
@@ -131,10 +144,13 @@ export class HclScanner {
     return source.trim().replaceAll(/\s+/g, ' ')
   }
 
-  /** A string is skipped as a whole, because the brackets and commas in it do not count. */
+  /** Strings, heredocs and comments are skipped whole, because their brackets and quotes do not count. */
   #skipStringOrCharacter(): void {
-    const quotedString = this.startsWith('"') ? this.consumeText(quotedStringPattern) : undefined
-    if (quotedString === undefined) this.offset++
+    const start = this.offset
+    if (this.startsWith('"')) this.readQuotedString()
+    else if (this.startsWith('<<')) this.#consumeHeredoc()
+    else if (this.startsWith('/*')) this.consumeMatch(blockCommentPattern)
+    if (this.offset === start) this.offset++
   }
 }
 
@@ -151,5 +167,5 @@ function unescapeTemplateStarts(text: string): string {
 
 function measureCommonIndent(lines: readonly string[]): number {
   const indents = lines.filter((line) => line.trim() !== '').map(measureIndent)
-  return Math.min(...indents, maxHeredocIndent)
+  return indents.reduce((smallest, indent) => Math.min(smallest, indent), maxHeredocIndent)
 }

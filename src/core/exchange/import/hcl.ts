@@ -137,7 +137,7 @@ function readExpression(scanner: HclScanner, depth: number): Json | undefined {
   // There is no literal, or it is only the start of the expression, as in `1 + var.extra`.
   scanner.offset = startOffset
   const source = scanner.readExpressionSource()
-  return source === '' ? undefined : `\${${source}}`
+  return source === '' || scanner.hasUnclosedText ? undefined : `\${${source}}`
 }
 
 function isAtExpressionEnd({ text, offset }: HclScanner): boolean {

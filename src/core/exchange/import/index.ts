@@ -7,6 +7,7 @@ export { createImportedValuesLocator } from './locate-values.ts'
 export { readTemplatedValues } from './templates.ts'
 export { findModuleCalls, moduleFolderExpressionPattern } from './terraform-calls.ts'
 export { readSoleTfvarsFile, collectVariablesAndLocals } from './terraform-defaults.ts'
+export { maxLoopInstances } from './terraform-each.ts'
 export { listTerraformDefinitions, collectDependencyJsonByName } from './terraform-references.ts'
 export { parseKubernetesObjects } from './read-documents.ts'
 export { wrapFileAsPseudoObject, normalizeFilePath } from './references.ts'
@@ -28,6 +29,7 @@ export { migrateSettingsToTargetMinor } from './move-settings.ts'
 export { legacyKeyRenames } from './legacy/legacy-format.ts'
 export { updateInstallerFile, type UpdatedInstallerFile } from './rewrite.ts'
 export {
+  createMissingValuesNote,
   type ImportedRelease,
   type ImportFailure,
   type ImportKind,

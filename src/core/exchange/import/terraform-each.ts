@@ -11,12 +11,13 @@ export interface BlockInstance {
    * - `item`: the instance is one iteration of a loop.
    * - `none`: the block has no loop.
    * - `empty`: the loop has no items.
-   * - `unknown`: the items of the loop are unknown, or too many.
+   * - `unknown`: the items of the loop are unknown.
+   * - `too-long`: the loop has too many items.
    */
   readonly loopState: TerraformLoopState
   /**
-   * For `item`, this is `{ each: { key, value } }` or `{ count: { index } }`. For `unknown`, it is the
-   * expression of the loop. Otherwise it is null.
+   * For `item`, this is `{ each: { key, value } }` or `{ count: { index } }`. For `unknown` and `too-long`,
+   * it is the expression of the loop. Otherwise it is null.
    */
   readonly loopItem: Json
   /** Evaluates the expressions in a value that depend on the item, such as `${each.key}`. */
@@ -24,7 +25,7 @@ export interface BlockInstance {
 }
 
 /** Limits the work, because each instance is read in full. */
-const maxInstances = 200
+export const maxLoopInstances = 200
 
 /** Matches an expression that depends on the item, such as `each.key` or `count.index`. */
 const itemReferencePattern = /\b(?:each|count)\./
@@ -42,7 +43,8 @@ export function expandBlockInstances(body: HclBody, getScope: () => HclScope): r
   const collectionOrCount = evaluateHcl(loopExpression, scope)
   const items =
     forEachExpression === undefined ? listCountItems(collectionOrCount) : listForEachItems(collectionOrCount)
-  if (!items || items.length > maxInstances) return [createSoleInstance('unknown', loopExpression)]
+  if (!items) return [createSoleInstance('unknown', loopExpression)]
+  if (items.length > maxLoopInstances) return [createSoleInstance('too-long', loopExpression)]
   if (items.length === 0) return [createSoleInstance('empty')]
   // `count = 1` only switches a block on, unless the block uses the index.
   if (collectionOrCount === 1 && !usesCountIndex(body)) return [createSoleInstance('none')]
@@ -67,11 +69,11 @@ function usesCountIndex(body: HclBody): boolean {
   return JSON.stringify(body).includes('count.index')
 }
 
-/** Returns undefined unless the count is a whole number within the limit. */
+/** Returns undefined unless the count is a whole number. The list ends one item beyond the limit. */
 function listCountItems(count: Json): readonly JsonObject[] | undefined {
   const isValidCount = typeof count === 'number' && Number.isInteger(count) && count >= 0
-  if (!isValidCount || count > maxInstances) return undefined
-  return Array.from({ length: count }, (_, index) => ({ count: { index } }))
+  if (!isValidCount) return undefined
+  return Array.from({ length: Math.min(count, maxLoopInstances + 1) }, (_, index) => ({ count: { index } }))
 }
 
 /** A list is read as a set. Returns undefined if the entries are unknown. */

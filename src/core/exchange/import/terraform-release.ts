@@ -170,7 +170,7 @@ function readTextArguments(body: HclBody, file: ParsedTerraformFile) {
     const writtenText = readNonEmptyText(body.attributes, [argumentName])
     if (writtenText === null || !writtenText.includes('${')) return writtenText
     const { text, names } = fillTerraformVariables(writtenText, file.getVariablesAndLocals())
-    usedVariables.push(...names)
+    for (const name of names) usedVariables.push(name)
     return text
   }
   const texts = {
@@ -207,11 +207,14 @@ function readInstallerSettings({ attributes, blocks }: HclBody): InstalledBy {
     ({ name, body }) => name === 'lifecycle' && mayBeEnabled(body.attributes['prevent_destroy']),
   )
   const rollsBackOnFailure = mayBeEnabled(attributes['atomic'])
+  const timeoutMinutes = Number(attributes['timeout']) / 60
   return {
     tool: 'terraform',
     // `isAutomatic` means that the installer changes the release without being asked, here by a rollback.
     ...(rollsBackOnFailure && { isAutomatic: true }),
     ...(preventsDestroy && { isProtected: true }),
+    // A shorter timeout is left out, so that plans still ask for a longer one.
+    ...(timeoutMinutes >= 10 && { timeoutMinutes: Math.ceil(timeoutMinutes) }),
   }
 }
 

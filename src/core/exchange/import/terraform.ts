@@ -87,12 +87,10 @@ function readReleaseBlocks(
   for (const header of findBlockHeaders(file.text)) {
     const block = parseReleaseBlock(header, file)
     if (!block) {
-      // An invalid module is ignored altogether, because we cannot tell whether it has anything to do with
-      // Helm.
-      if (header.type === 'module') continue
+      // An invalid module may have nothing to do with Helm, so it counts only if it names our chart.
+      if (header.type === 'module' && !isVclusterChart(findChartName(header, file.text) ?? '')) continue
       const failure = createInvalidHclFailure(header, file)
-      // For invalid HCL, we report the earliest failure in the file, even if it is that of a skipped block.
-      if (!isReleaseOfOtherChart(header, file.text)) return skippedFailures[0] ?? failure
+      if (!isReleaseOfOtherChart(header, file.text)) return failure
       skippedFailures.push(failure)
       continue
     }
@@ -164,15 +162,18 @@ const chartArgumentPattern = /^[ \t]*chart[ \t]*=[ \t]*(?:"(?<chart>[^"$\n]*)")?
 
 /** How many characters of a block are searched for its `chart` argument. */
 const maxChartSearchLength = 2000
+const nextBlockPattern = /\n(?:resource|data|module) /
 
-/**
- * Checks whether a block is a `helm_release` that plainly names another chart than vCluster. It searches the
- * text, so it also works for invalid HCL.
- */
-function isReleaseOfOtherChart({ type, startOffset }: BlockHeader, text: string): boolean {
-  if (type === 'module') return false
-  const blockText = text.slice(startOffset, startOffset + maxChartSearchLength)
-  const chart = chartArgumentPattern.exec(blockText)?.groups?.['chart']
+/** Searches the text of a block, so it also works for invalid HCL. */
+function findChartName({ startOffset }: BlockHeader, text: string): string | undefined {
+  const [blockText = ''] = text.slice(startOffset, startOffset + maxChartSearchLength).split(nextBlockPattern)
+  return chartArgumentPattern.exec(blockText)?.groups?.['chart']
+}
+
+/** Checks whether a block is a `helm_release` that plainly names another chart than vCluster. */
+function isReleaseOfOtherChart(header: BlockHeader, text: string): boolean {
+  if (header.type === 'module') return false
+  const chart = findChartName(header, text)
   return chart !== undefined && !isVclusterChart(chart)
 }
 
