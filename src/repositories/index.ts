@@ -75,7 +75,7 @@ export * from './evaluate/index.ts'
 export { mapNamespacesToPrunability } from './upgrades/pruning.ts'
 export { compareInstallers } from './fields/compare-installers.ts'
 export type { InstallerInput } from './fields/installer-comparison.ts'
-export { mergeValuesThatFluxPreserves } from './fields/evaluate-flux.ts'
+export { mergePreservedValues } from './fields/compare-installers.ts'
 export { findInstallerOfOnlyRelease } from './fields/find-definition.ts'
 export {
   addInstallerEffects,

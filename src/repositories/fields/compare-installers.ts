@@ -1,6 +1,9 @@
 import { t } from '../../i18n/index.ts'
+import type { JsonObject } from '../../core/text/json.ts'
+import { mergeValues } from '../../core/text/values/coalesce.ts'
 import { reportChangesAroundRelease } from './compare-owners.ts'
-import { reportDangerousFluxFields } from './evaluate-flux.ts'
+import { preservesValues, reportDangerousFluxFields } from './evaluate-flux.ts'
+import { doesTerraformKeepValues, reportDangerousTerraformFields } from './evaluate-terraform.ts'
 import { type InstallerFieldPair, pairInstallerFields } from './field-pairs.ts'
 import type { InstallerComparison, InstallerInput } from './installer-comparison.ts'
 import type { InstallerWithObjects, InstallerField } from './installer-object.ts'
@@ -65,6 +68,14 @@ export function compareInstallersInRepository(
   return compareInstallers(before, after, predictOwnerLoss)
 }
 
+/** Returns the values that the release has after the change, with the old ones that its installer keeps. */
+export function mergePreservedValues(before: InstallerInput, after: InstallerInput): JsonObject {
+  const definition = after.definition ?? before.definition
+  if (!definition) return after.values
+  const keepsOldValues = preservesValues(definition) || doesTerraformKeepValues({ ...after, definition })
+  return keepsOldValues ? mergeValues(before.values, after.values) : after.values
+}
+
 /**
  * Lists the fields that we do not understand and that stay the same. If such a field changes, it is reported
  * as a change instead.
@@ -83,7 +94,7 @@ function listUnchangedUncheckedFields(
 }
 
 /**
- * Lists the changes, the worst first. Lost owners and sources, and dangerous fields of Flux, have dedicated
+ * Lists the changes, the worst first. Lost owners and sources, and dangerous fields, have dedicated
  * checks. A field that such a check reports is not reported again as an ordinary change.
  */
 function listChanges(
@@ -93,6 +104,8 @@ function listChanges(
   const changesFromDedicatedChecks = [...reportChangesAroundRelease(comparison)]
   if (comparison.after.definition.tool === 'Flux')
     changesFromDedicatedChecks.push(...reportDangerousFluxFields(comparison))
+  if (comparison.after.definition.tool === 'Terraform')
+    changesFromDedicatedChecks.push(...reportDangerousTerraformFields(comparison))
   const isAlreadyReported = ({ field, object }: InstallerChange): boolean =>
     changesFromDedicatedChecks.some((change) => change.field === field && change.object === object)
 

@@ -1,12 +1,10 @@
 import { t } from '../../i18n/index.ts'
 import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
 import { getBaseName } from '../../core/text/basics.ts'
-import type { JsonObject, Path } from '../../core/text/json.ts'
-import { mergeValues } from '../../core/text/values/coalesce.ts'
-import { diffValues, formatPath } from '../../core/text/values/tree.ts'
+import type { Path } from '../../core/text/json.ts'
 import { isTracedTrue, getStringOrEmpty } from '../evaluate/traced.ts'
 import {
-  describeConcernedSettings,
+  describePreservedSettings,
   type FluxField,
   readHelmReleaseField,
   reportFluxField,
@@ -14,7 +12,7 @@ import {
   triggersHelmUpgrade,
 } from './flux-fields.ts'
 import { checkPostBuild } from './flux-post-build.ts'
-import type { InstallerComparison, InstallerInput } from './installer-comparison.ts'
+import type { InstallerComparison } from './installer-comparison.ts'
 import type { InstallerWithObjects, InstallerObject } from './installer-object.ts'
 import {
   createEffectVerdict,
@@ -207,11 +205,8 @@ function judgePreservedValues(comparison: InstallerComparison): Verdict | null {
   }
   if (!willPreserve) return null
 
-  const preservedSettings = diffValues(after.values, mergeValuesThatFluxPreserves(before, after))
-  if (preservedSettings.length > 0) {
-    const preservedPaths = preservedSettings.map(({ path }) => formatPath(path))
-    return createEffectVerdict('values-preserved', describeConcernedSettings(preservedPaths))
-  }
+  const preservedSettings = describePreservedSettings(comparison)
+  if (preservedSettings) return createEffectVerdict('values-preserved', preservedSettings)
   // Like `helm upgrade --reuse-values`, `preserveValues` also keeps the defaults of the old chart.
   if (before.version !== after.version) {
     return createUnknownVerdict(
@@ -224,17 +219,6 @@ function judgePreservedValues(comparison: InstallerComparison): Verdict | null {
   )
 }
 
-function preservesValues({ tool, objects }: InstallerWithObjects): boolean {
+export function preservesValues({ tool, objects }: InstallerWithObjects): boolean {
   return tool === 'Flux' && isTracedTrue(objects[0].content, preserveValuesPath)
-}
-
-/**
- * Returns the values that the release has after the change. With Flux's `preserveValues`, the new values are
- * merged over the old ones.
- */
-export function mergeValuesThatFluxPreserves(before: InstallerInput, after: InstallerInput): JsonObject {
-  // Unlike the functions above, this one gets the sides before any borrowing. So `definition` is null for a
-  // side that has only a plain values file.
-  const definition = after.definition ?? before.definition
-  return definition && preservesValues(definition) ? mergeValues(before.values, after.values) : after.values
 }

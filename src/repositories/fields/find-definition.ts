@@ -10,6 +10,7 @@ import { parseTracedYaml } from '../evaluate/read-traced.ts'
 import { isTracedMap, type TracedMap } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
+import { collectParentSections, type HelmfileFolder } from './helmfile-parents.ts'
 import { collectHelmfileSections } from './helmfile-sections.ts'
 import type { InstallerWithObjects, InstallerObject } from './installer-object.ts'
 import { convertToInstallerObjects, readInstallerObjectsInDocument } from './kubernetes-objects.ts'
@@ -171,21 +172,23 @@ function readToolAndObjects(
   return identifyFluxOrArgoCd(readInstallerObjectsInDocument(document, releasePath, possibleFluxSources))
 }
 
-const indexFilesByPath = memoizePerObject(
-  (files: readonly NamedFile[]) => new Map(files.map((file) => [toNormalizedPath(file.name), file])),
-)
+const indexHelmfileFolder = memoizePerObject((files: readonly NamedFile[]): HelmfileFolder => {
+  const filesByPath = new Map(files.map((file) => [toNormalizedPath(file.name), file]))
+  const readFile = (filePath: string): readonly TracedMap[] => {
+    const file = filesByPath.get(filePath)
+    return file ? parseFileAsMaps(file) : []
+  }
+  return { filesByPath, readFile }
+})
 
 function readHelmfileObjects(
   document: TracedMap,
   releasePath: Path,
   allFiles: readonly NamedFile[],
 ): ToolAndObjects | null {
-  const filesByPath = indexFilesByPath(allFiles)
-  const readMapsOfFile = (filePath: string): readonly TracedMap[] => {
-    const file = filesByPath.get(filePath)
-    return file ? parseFileAsMaps(file) : []
-  }
-  const [release, ...otherSections] = collectHelmfileSections(document, releasePath, readMapsOfFile)
+  const folder = indexHelmfileFolder(allFiles)
+  const [release, ...otherSections] = collectHelmfileSections(document, releasePath, folder.readFile)
   if (!release) return null
-  return { tool: 'Helmfile', objects: [release, ...otherSections] }
+  const parentSections = collectParentSections(toNormalizedPath(document.location.file), folder)
+  return { tool: 'Helmfile', objects: [release, ...otherSections, ...parentSections] }
 }

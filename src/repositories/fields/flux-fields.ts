@@ -1,6 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import type { Path } from '../../core/text/json.ts'
-import { isSameJson } from '../../core/text/values/tree.ts'
+import { mergeValues } from '../../core/text/values/coalesce.ts'
+import { diffValues, formatPath, isSameJson } from '../../core/text/values/tree.ts'
 import { getStringOrEmpty, getTracedValue } from '../evaluate/traced.ts'
 import type { InstallerComparison } from './installer-comparison.ts'
 import type { InstallerWithObjects, InstallerObject } from './installer-object.ts'
@@ -8,7 +9,8 @@ import { type InstallerChange, locateField, type Verdict } from './installer-rep
 
 // Helpers for the checks that compare the Flux objects of a release before and after a change. They read
 // fields of these objects, and turn the verdict about a field into an entry of the report.
-// In the `objects` of a Flux installer, the HelmRelease always comes first.
+// In the `objects` of a Flux installer, the HelmRelease always comes first. So does Terraform's
+// `helm_release`, whose checks use these helpers too.
 
 /** A field of a HelmRelease, of one of its sources, or of a Kustomization that applies it. */
 export interface FluxField {
@@ -73,6 +75,12 @@ export function reportHelmReleaseField(
     newText: readHelmReleaseField(after.definition, path) || t`not set`,
     verdict,
   })
+}
+
+/** Names the removed settings that stay if the new values are merged over the old ones. Null if none do. */
+export function describePreservedSettings({ before, after }: InstallerComparison): string | null {
+  const settings = diffValues(after.values, mergeValues(before.values, after.values))
+  return settings.length > 0 ? describeConcernedSettings(settings.map(({ path }) => formatPath(path))) : null
 }
 
 /** Returns a sentence that names the first few settings, and counts the rest. */

@@ -156,6 +156,8 @@ const headlinesByEffect: Partial<Record<EffectId, () => string>> = {
   'chart-renamed': () => t`Flux uninstalls the release`,
   'host-changed': () => t`The release may be installed on another host cluster`,
   'values-preserved': () => t`Removed settings stay in effect`,
+  'values-not-reset': () => t`Removed settings stay in effect`,
+  'write-only-dropped': () => t`Terraform drops the values of set_wo`,
   'variables-replaced': () => t`postBuild damages the values`,
   'failure-uninstalls': () => t`A failed upgrade uninstalls the release`,
 }

@@ -63,6 +63,13 @@ const kindsByGroup = {
       () =>
         t`With preserveValues, removed settings stay in effect. Set them to the values that you want, or remove preserveValues.`,
     ),
+    'values-not-reset': error(
+      () => t`Terraform keeps the removed settings in effect. Set reset_values = true.`,
+    ),
+    'write-only-dropped': error(
+      () =>
+        t`Terraform drops the values of set_wo in any update that does not raise set_wo_revision. Raise it in this change.`,
+    ),
     'variables-replaced': error(
       () =>
         t`postBuild replaces variables that are not meant for Flux with nothing, or fails since kustomize-controller 1.9. Add the annotation kustomize.toolkit.fluxcd.io/substitute: disabled to the object with the values.`,

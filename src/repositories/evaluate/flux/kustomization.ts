@@ -47,6 +47,7 @@ const kustomizeFieldByFluxField = {
   nameSuffix: 'nameSuffix',
   patches: 'patches',
   components: 'components',
+  images: 'images',
 }
 
 /**

@@ -20,6 +20,7 @@ import {
 } from './configuration.ts'
 import { addGeneratedObjects, type KustomizationContext } from './generators.ts'
 import { addChartPlaceholders } from './helm-charts.ts'
+import { mergeImageEntries, replaceImages } from './images.ts'
 import { rejectUnknownKustomizationFields } from './known-fields.ts'
 import { applyPatches } from './patches.ts'
 import { finalizeNamesAndReferences } from './references.ts'
@@ -104,10 +105,10 @@ export function extendKustomization(kustomization: TracedMap, addedFields: Trace
   let extendedKustomization = kustomization
   for (const [field, addedValue] of addedFields.entries) {
     const existingItems = getTracedItems(extendedKustomization, [field])
+    const mergeItems = (items: readonly TracedValue[]) =>
+      field === 'images' ? mergeImageEntries(existingItems, items) : [...existingItems, ...items]
     const newValue: TracedValue =
-      addedValue.kind === 'list'
-        ? { ...addedValue, items: [...existingItems, ...addedValue.items] }
-        : addedValue
+      addedValue.kind === 'list' ? { ...addedValue, items: mergeItems(addedValue.items) } : addedValue
     extendedKustomization = setInTracedMap(extendedKustomization, [field], newValue)
   }
   return extendedKustomization
@@ -136,6 +137,7 @@ function runBuildSteps(context: BuildContext, kustomization: TracedMap, initialB
   // Moving all objects into one namespace can create duplicates.
   if (kustomization.entries.has('namespace')) validateObjects(build)
   build = applyPatches(context, getTracedItems(kustomization, ['patchesJson6902']), build)
+  build = replaceImages(context, kustomization, build)
   return replaceFields(context, kustomization, build)
 }
 

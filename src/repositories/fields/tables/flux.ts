@@ -136,6 +136,7 @@ const kustomizationSpecFields: FieldTable = {
   ...assignRoleToFields('input', [
     'components',
     'ignoreMissingComponents',
+    'images',
     'namePrefix',
     'nameSuffix',
     'patches',
@@ -160,8 +161,6 @@ const kustomizationSpecFields: FieldTable = {
     'dependsOn',
     'healthCheckExprs',
     'healthChecks',
-    // This replaces the images of workloads, and does not reach the objects that Helm renders later.
-    'images',
     'interval',
     'retryInterval',
     'timeout',
@@ -186,18 +185,12 @@ const fluxInstanceSpecFields: FieldTable = {
     ...assignRoleToFields('origin', ['kind', 'name', 'provider', 'pullSecret', 'ref', 'url']),
     interval: 'harmless',
   },
-  // These set up Flux itself, like the files of `flux bootstrap`. They are not about a release.
-  ...assignRoleToFields('harmless', [
-    'cluster',
-    'commonMetadata',
-    'components',
-    'distribution',
-    'kustomize',
-    'migrateResources',
-    'sharding',
-    'storage',
-    'wait',
-  ]),
+  // These decide which controllers reconcile a release, and with which permissions. `kustomize` is unchecked,
+  // because its patches also reach the root Kustomization.
+  ...assignRoleToFields('origin', ['components', 'distribution', 'sharding']),
+  cluster: { size: 'harmless', '*': 'origin' },
+  commonMetadata,
+  ...assignRoleToFields('harmless', ['migrateResources', 'storage', 'wait']),
 }
 
 /**

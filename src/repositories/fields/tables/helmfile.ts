@@ -74,6 +74,8 @@ const releaseFields: FieldTable = {
   // If we know both the old and the new name, a change is reported as a replaced release, and no fields are
   // compared. So the role of `name` matters only if a name is unknown. The same holds for `namespace`.
   ...assignRoleToFields('origin', ['chart', 'name', 'namespace']),
+  // Templates can read labels, for example to choose a values file.
+  labels: 'origin',
   installed: (field) => {
     if (field.kind !== 'scalar' || typeof field.value !== 'boolean') return 'unchecked'
     const isInstalled = field.value
@@ -82,7 +84,6 @@ const releaseFields: FieldTable = {
   ...assignRoleToFields('harmless', [
     'description',
     'disableValidationOnInstall',
-    'labels',
     'needs',
     'suppressDiff',
     'trackFailedLogs',
@@ -111,7 +112,9 @@ const topLevelFields: FieldTable = {
   kubeContext: 'host',
   namespace: 'origin',
   missingFileHandler: harmlessOnlyFor(['Error']),
-  ...assignRoleToFields('harmless', ['commonLabels', 'helmfiles', 'llm']),
+  commonLabels: 'origin',
+  helmfiles: 'folder-input',
+  llm: 'harmless',
 }
 
 /**
@@ -122,6 +125,7 @@ export const helmfileFieldRoles = {
   release: releaseFields,
   helmDefaults: helmDefaultsFields,
   topLevel: topLevelFields,
+  parent: { helmfiles: { '*': 'origin' } },
   repository: {
     name: 'input',
     ...assignRoleToFields('origin', [

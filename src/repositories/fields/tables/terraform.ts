@@ -26,7 +26,7 @@ const loopArguments = assignRoleToFields('folder-input', ['count', 'for_each'])
 
 const helmReleaseArguments: FieldTable = {
   ...loopArguments,
-  ...assignRoleToFields('input', ['set', 'set_list', 'set_sensitive', 'set_wo', 'values']),
+  ...assignRoleToFields('input', ['set', 'set_list', 'set_sensitive', 'set_wo', 'set_wo_revision', 'values']),
   version: roleUnlessPlaceholder('version'),
   provider: 'host',
   ...assignRoleToFields('origin', [
@@ -44,7 +44,7 @@ const helmReleaseArguments: FieldTable = {
     'repository_username',
   ]),
   ...assignRoleToFields(harmlessOnlyFor(['false'], 'origin'), ['devel', 'pass_credentials', 'verify']),
-  atomic: harmlessOnlyFor(['false'], 'policy'),
+  ...assignRoleToFields(harmlessOnlyFor(['false'], 'policy'), ['atomic', 'reset_values']),
   lifecycle: {
     prevent_destroy: harmlessOnlyFor(['false'], 'policy'),
     create_before_destroy: harmlessIfFalse,
@@ -70,7 +70,6 @@ const helmReleaseArguments: FieldTable = {
     'lint',
     'max_history',
     'render_subchart_notes',
-    'reset_values',
     'timeout',
     'timeouts',
     'wait',
