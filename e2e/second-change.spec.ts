@@ -50,3 +50,41 @@ test('three teams get a larger disk, for one or for all, also after a reload', a
   await page.setViewportSize({ width: 390, height: 844 })
   await expectFit(page, 'Apply')
 })
+
+const application = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: maple, namespace: argocd}
+spec:
+  destination: {name: in-cluster, namespace: maple}
+  syncPolicy: {automated: {prune: true}}
+  source:
+    repoURL: https://charts.loft.sh
+    chart: vcluster
+    targetRevision: 0.36.1
+    helm:
+      valuesObject:
+        telemetry:
+          enabled: false
+`
+
+test('a new memory limit in one file takes three steps', async ({ wizard, page }) => {
+  await wizard.open('open')
+  await page
+    .getByLabel('Choose files')
+    .setInputFiles({ name: 'maple.yaml', mimeType: '', buffer: Buffer.from(application) })
+  await expect(wizard.heading).toHaveText('Changes to "maple"')
+  await wizard.step('High availability')
+  await page
+    .getByRole('button', { name: /^CPU and memory/ })
+    .first()
+    .click()
+  await wizard.fill('controlPlane.statefulSet.resources.limits.memory', '6Gi')
+  await wizard.step('Apply')
+  const titles = page.getByRole('main').getByRole('listitem').getByRole('heading')
+  await expect(titles).toHaveText([/Change maple.yaml/, /Deploy the change/, /Check the result/])
+  expect((await downloadBy(page, /^Download maple.yaml/)).buffer.toString()).toMatch(
+    /^apiVersion[^]*memory: 6Gi/,
+  )
+  await page.getByText('Optional: back up first').click()
+  await expect(titles).toContainText(['Check what runs', 'Back up'])
+})

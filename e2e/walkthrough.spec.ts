@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { applyPatch } from 'diff'
 import { expect, test } from './page.ts'
 import { followWalkthrough } from './walkthrough.ts'
 
@@ -8,19 +7,19 @@ const walkthrough = readFileSync(join(import.meta.dirname, '../docs/walkthrough.
 const matchesOf = (pattern: RegExp): string[] =>
   [...walkthrough.matchAll(pattern)].map(([, text = '']) => text.replaceAll(/\s+/g, ' '))
 
-test('the walkthrough names what the page shows, and ends with a patch of one line @journey', async ({
+test('the walkthrough names what the page shows, and ends with a change of one line @journey', async ({
   wizard,
   page,
 }) => {
   let seen = ''
   const pictures: string[] = []
   await wizard.open()
-  const { values, patch } = await followWalkthrough(page, async (picture) => {
+  const { values, changedValues } = await followWalkthrough(page, async (picture) => {
     seen += await page.locator('body').innerText()
     if (picture) pictures.push(picture)
   })
   expect(matchesOf(/\*\*([^*]+)\*\*/g).filter((label) => !seen.includes(label))).toEqual([])
   expect(matchesOf(/\(pictures\/(\w+)\.png\)/g)).toEqual(pictures)
   expect(values).toMatch(/^# Highly available on Amazon EKS/m)
-  expect(applyPatch(values, patch)).toBe(values.replace('size: 10Gi', 'size: 20Gi'))
+  expect(changedValues).toBe(values.replace('size: 10Gi', 'size: 20Gi'))
 })

@@ -11,7 +11,10 @@ type Look = (picture?: string) => Promise<void>
  * Follows docs/walkthrough.md, for its test and for its pictures. Returns the two files that the reader
  * downloads.
  */
-export async function followWalkthrough(page: Page, look: Look): Promise<{ values: string; patch: string }> {
+export async function followWalkthrough(
+  page: Page,
+  look: Look,
+): Promise<{ values: string; changedValues: string }> {
   const main = page.getByRole('main')
   const button = (name: string): Locator =>
     page.getByRole('button', { name: new RegExp(`^${name}\\b`) }).first()
@@ -74,7 +77,7 @@ export async function followWalkthrough(page: Page, look: Look): Promise<{ value
   await main.getByLabel('Size', { exact: true }).first().fill('20Gi')
   await see('Warning: Helm cannot change existing volumes')
   await next('Apply')
-  await see('Download the patch')
-  await see('git apply shop.patch', 'apply')
-  return { values, patch: await download('Download the patch') }
+  await see('Download a Git patch instead')
+  await see('use it in place of yours', 'apply')
+  return { values, changedValues: await download('Download values.yaml') }
 }

@@ -3,9 +3,9 @@ import { Button } from '../../ui/Button.tsx'
 import { useGeneratedFiles } from '../export/generated-files.ts'
 import { messages as exportMessages } from '../export/messages.ts'
 import { startDownload } from '../export/save.ts'
-import { downloadUserFilePatches } from './upgrade-files.ts'
+import { downloadChangedUserFiles, downloadUserFilePatches } from './upgrade-files.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
-import { useUserFileChangePlan } from './use-file-change.ts'
+import { offersFileFirst, useUserFileChangePlan } from './use-file-change.ts'
 import { doCommandsUseGeneratedValues } from './plan-input.ts'
 
 // The download button in the footer of "Apply", the last step of the wizard when the user changes a running
@@ -20,8 +20,9 @@ export default function ApplyFooter(): React.JSX.Element | null {
   const fileChangePlan = useUserFileChangePlan()
   const { files, problem, request } = useGeneratedFiles('installer-files')
   if (fileChangePlan && fileChangePlan.patches.length > 0) {
+    const download = offersFileFirst(fileChangePlan) ? downloadChangedUserFiles : downloadUserFilePatches
     return (
-      <Button variant="primary" icon="download" onClick={() => void downloadUserFilePatches()}>
+      <Button variant="primary" icon="download" onClick={() => void download()}>
         {formatPatchesLabel(fileChangePlan)}
       </Button>
     )
@@ -41,7 +42,9 @@ function downloadFiles(): void {
   void startDownload('installer-files', { areSecretOptionsShown: true })
 }
 
-function formatPatchesLabel({ patches, isPasted }: FileChangePlan): string {
+function formatPatchesLabel(fileChange: FileChangePlan): string {
+  const { patches, isPasted } = fileChange
+  if (offersFileFirst(fileChange)) return exportMessages.download(patches.flatMap(({ files }) => files))
   // No patch would fit a pasted text, so its "patches" are whole new files.
   if (isPasted) return exportMessages.download(patches)
   return patches.length > 1 ? t`Download ${patches.length} patches` : t`Download the patch`

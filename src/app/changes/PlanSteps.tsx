@@ -10,7 +10,7 @@ import { Button } from '../../ui/Button.tsx'
 import { type CommandStep, CommandSteps } from '../../ui/Commands.tsx'
 import { findSettingTitle } from '../base/text/setting-title.ts'
 import { messages } from './messages.ts'
-import { downloadChangedUserFiles } from './upgrade-files.ts'
+import { downloadChangedUserFiles, downloadUserFilePatches } from './upgrade-files.ts'
 import styles from './UpgradePane.module.css'
 
 // Displays the steps of an upgrade plan. Each step consists of blocks, such as texts and commands, which are
@@ -20,23 +20,43 @@ import styles from './UpgradePane.module.css'
 
 type StepParts = CommandStep['parts']
 
-/** Shows the required steps. The steps for recovery and the optional ones follow in collapsed sections. */
-export function PlanSteps({ steps }: { readonly steps: readonly PlanStep[] }): React.JSX.Element {
-  const upgradeSteps = steps.filter((step) => !isRecoveryStep(step))
+interface PlanStepsProps {
+  readonly steps: readonly PlanStep[]
+  /** The steps use the changed file, and the patch is the alternative. */
+  readonly isFileFirst: boolean
+}
+
+/** Shows the required steps. The steps for recovery and the optional ones are in collapsed sections. */
+export function PlanSteps({ steps, isFileFirst }: PlanStepsProps): React.JSX.Element {
+  const optionalBackup = steps.find(({ id, isOptional }) => id === 'back-up' && isOptional)
+  const upgradeSteps = steps.filter((step) => !isRecoveryStep(step) && step !== optionalBackup)
   const requiredSteps = upgradeSteps.filter(({ isOptional }) => !isOptional)
   const optionalSteps = upgradeSteps.filter(({ isOptional }) => isOptional)
+  // The backup comes before step 1, so it needs its own check that this is the right cluster.
+  const backupSteps = optionalBackup ? [...steps.filter(({ id }) => id === 'check'), optionalBackup] : []
+  const convert = (list: readonly PlanStep[]) => list.map((step) => toCommandStep(step, isFileFirst))
+  const joinsFirstSteps = optionalBackup && requiredSteps[1]?.id === 'edit-files'
   return (
     <>
-      <CommandSteps steps={requiredSteps.map(toCommandStep)} />
-      <CollapsedSteps title={t`If it goes wrong`} steps={steps.filter(isRecoveryStep)} />
-      <CollapsedSteps title={t`Optional, afterwards`} steps={optionalSteps} />
+      <CollapsedSteps title={t`Optional: back up first`} steps={convert(backupSteps)} />
+      <CommandSteps
+        steps={joinsFirstSteps ? joinCheckAndEdit(convert(requiredSteps)) : convert(requiredSteps)}
+      />
+      <CollapsedSteps title={t`If it goes wrong`} steps={convert(steps.filter(isRecoveryStep))} />
+      <CollapsedSteps title={t`Optional, afterwards`} steps={convert(optionalSteps)} />
     </>
   )
 }
 
+/** With the backup folded away, nothing lies between the check of what runs and the edit. */
+function joinCheckAndEdit(steps: readonly CommandStep[]): readonly CommandStep[] {
+  const [check, edit, ...laterSteps] = steps
+  return check && edit ? [{ ...edit, parts: [...check.parts, ...edit.parts] }, ...laterSteps] : steps
+}
+
 interface CollapsedStepsProps {
   readonly title: string
-  readonly steps: readonly PlanStep[]
+  readonly steps: readonly CommandStep[]
 }
 
 function CollapsedSteps({ title, steps }: CollapsedStepsProps): React.JSX.Element | null {
@@ -44,12 +64,12 @@ function CollapsedSteps({ title, steps }: CollapsedStepsProps): React.JSX.Elemen
   return (
     <details className={styles['folded']}>
       <summary>{title}</summary>
-      <CommandSteps steps={steps.map(toCommandStep)} />
+      <CommandSteps steps={steps} />
     </details>
   )
 }
 
-function toCommandStep(step: PlanStep): CommandStep {
+function toCommandStep(step: PlanStep, isFileFirst: boolean): CommandStep {
   const isPatchStep = appliesPatchFile(step)
   const shortNote = isPatchStep ? undefined : findShortNote(step)
   const parts = listStepParts(step, { isNoteBesideTitle: shortNote !== undefined })
@@ -57,7 +77,7 @@ function toCommandStep(step: PlanStep): CommandStep {
   return {
     title: formatStepTitle(step),
     parts: editsValues(step) ? [...parts, messages.laterStepsDependOnEdit()] : parts,
-    aside: isPatchStep ? <DownloadFilesLink /> : noteElement,
+    aside: isPatchStep ? <OtherDownloadLink isFileFirst={isFileFirst} /> : noteElement,
   }
 }
 
@@ -73,17 +93,18 @@ function formatStepTitle({ title, edits }: PlanStep): string {
 }
 
 /**
- * Checks whether a step runs `git apply`. Only the steps with an ID such as `edit-files` or `edit-files-0.35`
- * change the user's files. If such a step has a command, the command applies a patch file.
+ * Checks whether a step uses a download. Only the steps with an ID such as `edit-files` or `edit-files-0.35`
+ * change the user's files. If the user edits them by hand, the step has a list of instructions.
  */
 function appliesPatchFile({ id, blocks }: PlanStep): boolean {
-  return id.startsWith('edit-files') && blocks.some((block) => block.kind === 'command')
+  return id.startsWith('edit-files') && !blocks.some((block) => block.kind === 'list')
 }
 
-function DownloadFilesLink(): React.JSX.Element {
+function OtherDownloadLink({ isFileFirst }: Pick<PlanStepsProps, 'isFileFirst'>): React.JSX.Element {
+  const download = isFileFirst ? downloadUserFilePatches : downloadChangedUserFiles
   return (
-    <Button variant="link" onClick={() => void downloadChangedUserFiles()}>
-      {t`Download the files instead`}
+    <Button variant="link" onClick={() => void download()}>
+      {isFileFirst ? t`Download a Git patch instead` : t`Download the files instead`}
     </Button>
   )
 }

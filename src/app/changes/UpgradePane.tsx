@@ -16,7 +16,7 @@ import { CannotUpgradePanel } from './CannotUpgradePanel.tsx'
 import { RequiredFixes } from './RequiredFixes.tsx'
 import { MissingValuesPanel } from './MissingValuesPanel.tsx'
 import { buildPullRequestText } from './upgrade-files.ts'
-import { useUserFileChangePlan } from './use-file-change.ts'
+import { offersFileFirst, useUserFileChangePlan } from './use-file-change.ts'
 import { useInstallerReport } from './use-installer-report.ts'
 import styles from './UpgradePane.module.css'
 import { UpgradeSummary, UpgradeVersionSequence } from './UpgradeOverview.tsx'
@@ -204,7 +204,7 @@ function PlanBody({ analysis, plan, fileChange }: PlanBodyProps): React.JSX.Elem
   return (
     <>
       {areFixesAboveSteps && <RequiredFixes plan={plan} />}
-      <PlanSteps steps={plan.stepsForDisplay} />
+      <PlanSteps steps={plan.stepsForDisplay} isFileFirst={offersFileFirst(fileChange)} />
       {!areFixesAboveSteps && <RequiredFixes plan={plan} />}
       <div>
         <CopyButton

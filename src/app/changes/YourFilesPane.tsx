@@ -4,8 +4,8 @@ import { t } from '../../i18n/index.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { useRegisterTabText } from '../output/CopyAndDownloadButtons.tsx'
 import { FileDiffs, ManualEditInstructions } from '../base/components/FileDiffs.tsx'
-import { downloadUserFilePatches } from './upgrade-files.ts'
-import { useUserFileChangePlan } from './use-file-change.ts'
+import { downloadChangedUserFiles, downloadUserFilePatches } from './upgrade-files.ts'
+import { offersFileFirst, useUserFileChangePlan } from './use-file-change.ts'
 import styles from './UpgradePane.module.css'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
@@ -14,7 +14,7 @@ import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
 export default function YourFilesPane(): React.JSX.Element {
   const fileChange = useUserFileChangePlan()
-  useCopyAndDownloadButtons(fileChange?.patches ?? [])
+  useCopyAndDownloadButtons(fileChange?.patches ?? [], offersFileFirst(fileChange))
   const isStillComputing = fileChange === undefined
   if (isStillComputing) return busyPlaceholder
   const areFilesOpen = fileChange !== null
@@ -37,16 +37,20 @@ export default function YourFilesPane(): React.JSX.Element {
 
 /**
  * Makes the Copy button above the tab copy the first patch, and the Download button save all patches. Without
- * a patch, both are disabled.
+ * a patch, both are disabled. For one loose file, both give the changed file instead.
  */
-function useCopyAndDownloadButtons(patches: FileChangePlan['patches']): void {
+function useCopyAndDownloadButtons(patches: FileChangePlan['patches'], isFileFirst: boolean): void {
   const [firstPatch] = patches
   // The getter is memoised, because every new function would be registered with the buttons again.
   const getTextToCopy = useMemo(() => {
     if (!firstPatch) return null
-    return () => firstPatch.text
-  }, [firstPatch])
-  useRegisterTabText(getTextToCopy, startPatchDownload)
+    return () => (isFileFirst ? (firstPatch.files[0]?.after ?? '') : firstPatch.text)
+  }, [firstPatch, isFileFirst])
+  useRegisterTabText(getTextToCopy, isFileFirst ? startFileDownload : startPatchDownload)
+}
+
+function startFileDownload(): void {
+  void downloadChangedUserFiles()
 }
 
 function startPatchDownload(): void {

@@ -89,8 +89,14 @@ test(
     await screen.findByText(/^These files do not contain this virtual cluster/)
     await choose(running.replaceAll('\n', '\r\n'))
     const download = await within(screen.getByRole('main')).findByRole('button', {
-      name: 'Download the patch',
+      name: 'Download a Git patch instead',
     })
+    const main = within(screen.getByRole('main'))
+    const file = await savedBy(async () =>
+      user.click(await main.findByRole('button', { name: 'Download team.yaml' })),
+    )
+    expect(await file.text()).toMatch(/^apiVersion[^]*encoding: json\r/)
+    expect(screen.getByRole('main').textContent).not.toContain('git apply')
     const patch = await (await savedBy(() => user.click(download))).text()
     expect(patch.match(/^[+-][^\n]*/gm)).toEqual([
       '--- a/team.yaml',

@@ -76,14 +76,23 @@ async function computeFileChangePlan(request: FileChangeRequest): Promise<FileCh
   const { findFilesToEdit, planFileChange } = await import('../../repositories/edit/file-change.ts')
   const filesToEdit = await findFilesToEdit(files, config)
   if (!filesToEdit) return null
+  const [firstFile, ...otherFiles] = filesToEdit.files
+  const isOneLooseFile = otherFiles.length === 0 && !firstFile?.name.includes('/') && !filesToEdit.isPasted
   return planFileChange({
     ...filesToEdit,
     // Relatives are the other virtual clusters that share a file with this one.
     includesRelatives: shouldChangeWholeFleet,
     yieldToPage: () => yieldOrAbort(request),
-    planInput: buildPagePlanInput(analysis, config),
+    planInput: {
+      ...buildPagePlanInput(analysis, config),
+      replacesFile: isOneLooseFile && !shouldChangeWholeFleet,
+    },
   })
 }
+
+/** Whether the steps use the changed file, so that the patch is only the alternative. */
+export const offersFileFirst = (fileChange: FileChangePlan | null | undefined): boolean =>
+  fileChange?.clusterPlans[0]?.planInput.replacesFile === true
 
 /** Lets the page handle input, and then aborts the computation if a newer request has arrived. */
 async function yieldOrAbort(request: FileChangeRequest): Promise<void> {

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { storeDisplayNames } from '../topology/stores.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
-import { redact } from '../secrets/redact.ts'
+import { redact, redactTextAndCopies } from '../secrets/redact.ts'
 import { diffValues, getAtPath, isPathPrefix, setAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, summariseEffect } from './effect.ts'
 import type { RenderedRelease } from './rendered-release.ts'
@@ -123,6 +123,9 @@ export function formatOldAndNewValue(
   }
   const before = formatRedactedSetting(runningRelease, path)
   const after = formatRedactedSetting(newRelease, path)
+  const mayHideItems = before.length > maxValueLength || after.length > maxValueLength
+  const listChange = mayHideItems ? formatListChange(runningRelease, newRelease, path) : null
+  if (listChange) return listChange
   const needsTypeHint = before === after && before !== t`not set`
   if (!needsTypeHint) return { before, after }
 
@@ -135,17 +138,88 @@ export function formatOldAndNewValue(
 }
 
 const maxValueLength = 48
+const maxItemLength = 200
+const maxNamedItems = 10
+
+/** Gives the reasons for which Helm rejects the values, without secrets. */
+export function describeHelmRejections({ helmRejections, overrides }: RenderedRelease): string {
+  const reasons = [...new Set(helmRejections.map(({ message }) => message))]
+  return joinFirstItems(reasons, (reason) => redactTextAndCopies(reason, [overrides]), ' ')
+}
+
+interface ListItem {
+  /** Comes from the real value, so that an item with a new password counts as changed. */
+  readonly identity: string
+  readonly text: string
+}
+
+/** Counts the items, and names the added and removed ones. Returns null unless a list has changed. */
+function formatListChange(
+  runningRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  path: Path,
+): ValueTexts | null {
+  const oldItems = readListItems(runningRelease, path)
+  const newItems = readListItems(newRelease, path)
+  if (!oldItems || !newItems) return null
+  const added = nameMissingItems(newItems, oldItems)
+  const removed = nameMissingItems(oldItems, newItems)
+  const changes = [added && t`added: ${added}`, removed && t`removed: ${removed}`].filter(Boolean).join('; ')
+  if (!changes && oldItems.every(({ identity }, index) => identity === newItems[index]?.identity)) return null
+  return { before: countItems(oldItems), after: `${countItems(newItems)} (${changes || t`reordered`})` }
+}
+
+const countItems = ({ length }: readonly ListItem[]): string =>
+  length === 1 ? t`1 item` : t`${length} items`
+
+function readListItems(release: RenderedRelease, path: Path): readonly ListItem[] | null {
+  const items = getAtPath(release.effectiveValues, path) ?? []
+  const redactedItems = readRedactedSetting(release, path) ?? []
+  if (!Array.isArray(items) || !Array.isArray(redactedItems)) return null
+  return items.map((item, index) => {
+    const text = shorten(formatValue(redactedItems[index]), maxItemLength)
+    return { identity: JSON.stringify(item, sortKeys), text: isObject(item) ? `{${text}}` : text || '""' }
+  })
+}
+
+const sortKeys = (_key: string, value: Json): Json =>
+  isObject(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1))) : value
+
+/** Names the items that `otherItems` lacks, or has less often. */
+function nameMissingItems(items: readonly ListItem[], otherItems: readonly ListItem[]): string {
+  const counts = new Map<string, number>()
+  for (const { identity } of otherItems) counts.set(identity, (counts.get(identity) ?? 0) + 1)
+  const missingItems = items.filter(({ identity }) => {
+    const count = counts.get(identity) ?? 0
+    counts.set(identity, count - 1)
+    return count <= 0
+  })
+  return joinFirstItems(missingItems, ({ text }) => text, ', ')
+}
+
+function joinFirstItems<Item>(
+  items: readonly Item[],
+  format: (item: Item) => string,
+  separator: string,
+): string {
+  const text = items.slice(0, maxNamedItems).map(format).join(separator)
+  return items.length > maxNamedItems ? t`${text} and ${items.length - maxNamedItems} more` : text
+}
 
 /** Formats the value at a path, shortened and without secrets. */
-export function formatRedactedSetting({ effectiveValues }: RenderedRelease, path: Path): string {
-  const value = getAtPath(effectiveValues, path)
-  if (value === undefined || value === null || value === '') return t`not set`
-  // Redaction depends on the keys, so it gets the value with its whole path.
-  const valueInTree = setAtPath({}, path, value)
-  const redactedValue = getAtPath(redact(valueInTree).values, path)
-  const text = formatValue(redactedValue) || t`not set`
-  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text
+export function formatRedactedSetting(release: RenderedRelease, path: Path): string {
+  return shorten(formatValue(readRedactedSetting(release, path) ?? '') || t`not set`, maxValueLength)
 }
+
+function readRedactedSetting({ effectiveValues }: RenderedRelease, path: Path): Json | undefined {
+  const value = getAtPath(effectiveValues, path)
+  if (value === undefined || value === null || value === '') return undefined
+  // Redaction depends on the keys, so it gets the value with its whole path.
+  return getAtPath(redact(setAtPath({}, path, value)).values, path)
+}
+
+const shorten = (text: string, maxLength: number): string =>
+  text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
 
 /** Formats a value on one line, with only the innermost keys: `{ limits: { cpu: 1 } }` becomes `cpu: 1`. */
 function formatValue(value: Json | undefined): string {

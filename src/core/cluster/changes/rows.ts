@@ -15,7 +15,12 @@ import {
   findUpgradeWorkaround,
 } from './corrections.ts'
 import type { RenderedRelease } from './rendered-release.ts'
-import { formatRedactedSetting, formatOldAndNewValue, isSetByUser } from './changed-settings.ts'
+import {
+  describeHelmRejections,
+  formatRedactedSetting,
+  formatOldAndNewValue,
+  isSetByUser,
+} from './changed-settings.ts'
 import { groupEffectsPerSetting, type SettingEffects } from './effects-per-setting.ts'
 import { addVersionNotes, hasEffect } from './version-notes.ts'
 
@@ -82,10 +87,13 @@ export const effectsOfNoSingleSetting: ReadonlySet<EffectId> = new Set([
  * @param allEffects all effects of going from the old release to the new one
  */
 export function buildChangeRows(
-  unmigratedOldRelease: RenderedRelease,
+  runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
   allEffects: readonly ChangeEffect[],
 ): readonly ChangedValueRow[] {
+  // Removing a rejected setting is a change too.
+  const { overrides, effectiveValues } = runningRelease.rejectedOriginal ?? runningRelease
+  const unmigratedOldRelease = { ...runningRelease, overrides, effectiveValues }
   // The running values are migrated first, so that a renamed setting does not look like a changed one.
   const moves = listMigratedSettings(unmigratedOldRelease, newRelease)
   const oldRelease: RenderedRelease = {
@@ -184,7 +192,10 @@ function buildRow(
     path,
     before,
     after: looksUnchanged ? describeInvisibleChange(worstEffect) : after,
-    explanation,
+    explanation:
+      worstEffect?.name === 'chart-refuses'
+        ? `${explanation} ${describeHelmRejections(newRelease)}`
+        : explanation,
     upgradeWorkaround: worstEffect && findUpgradeWorkaround(worstEffect),
     furtherExplanations: [...otherExplanations],
     keepOldValueFix:

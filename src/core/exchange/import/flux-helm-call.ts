@@ -47,7 +47,7 @@ interface OrderedValuesReferences {
 
 const maxReleaseNameLength = 53
 const nameHashLength = 12
-/** The timeout that we recommend. The import keeps the timeout of a HelmRelease only if it is longer. */
+/** The timeout that we recommend. The import keeps the timeout of a HelmRelease unless it is shorter. */
 const recommendedTimeoutMinutes = 10
 const secondsPerMinute = 60
 /** Matches `"a"` or `'a'`. */
@@ -105,7 +105,7 @@ function readHelmReleaseObject(helmRelease: ObjectFieldReader): HelmReleaseObjec
   const storageNamespace = readStorageNamespace(helmRelease)
   if (storageNamespace !== undefined) object = { ...object, storageNamespace }
   const timeoutMinutes = readUpgradeTimeoutMinutes(helmRelease)
-  const hasLongTimeout = timeoutMinutes !== null && timeoutMinutes > recommendedTimeoutMinutes
+  const hasLongTimeout = timeoutMinutes !== null && timeoutMinutes >= recommendedTimeoutMinutes
   return hasLongTimeout ? { ...object, timeoutMinutes } : object
 }
 

@@ -33,9 +33,11 @@ function removeRepeatedTexts(steps: readonly PlanStep[]): readonly PlanStep[] {
     // The user may skip a recovery step, so its texts are not recorded as shown. A recovery step keeps all
     // its paragraphs and warnings, and loses only the repeated notes of commands.
     const isRecoveryStep = step.id === 'roll-back' || step.id === 'restore'
-    const blocks = isRecoveryStep
-      ? step.blocks.map((block) => removeShownCommandNote(block, shownTexts))
-      : removeRepeatsAndRecordTexts(step, shownTexts)
+    const isOptionalBackup = step.id === 'back-up' && step.isOptional
+    const blocks =
+      isRecoveryStep || isOptionalBackup
+        ? step.blocks.map((block) => removeShownCommandNote(block, shownTexts))
+        : removeRepeatsAndRecordTexts(step, shownTexts)
     shortenedSteps.push(copyStepForOutput(step, blocks))
   }
   return shortenedSteps

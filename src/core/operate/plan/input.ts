@@ -22,7 +22,7 @@ import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
 /** A step of the plan. `edits` is set if the step corrects the new values. */
 export interface PlanStep extends RunbookSection {
   readonly edits?: readonly Edit[]
-  /** The change is complete without this step. Optional steps come last. */
+  /** The change is complete without this step. Optional steps come last, except for a backup. */
   readonly isOptional?: true
 }
 
@@ -101,6 +101,8 @@ export interface PlanInput {
   readonly files?: InputFiles
   /** The patch for each upgrade, by upgrade ID. Set if the plan edits the user's files in place. */
   readonly patchesByUpgradeId?: ReadonlyMap<string, UpgradePatch>
+  /** The user replaces their only file with the changed one, and does not run `git apply`. */
+  readonly replacesFile?: boolean
   /**
    * Describes the settings that were migrated in the user's values, because the new chart would reject them.
    */

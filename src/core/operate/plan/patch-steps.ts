@@ -26,7 +26,7 @@ import type { UpgradePatch, LockedChart, PlanInput, PlannedUpgrade, PlanStep } f
 /** Returns the instructions to check that the first patch applies, before anything changes. */
 export function buildPatchCheckBlocks(input: PlanInput): readonly RunbookBlock[] {
   const [firstPatch] = listPatches(input)
-  if (!firstPatch || !isAppliedWithGit(firstPatch)) return []
+  if (!firstPatch || !isAppliedWithGit(firstPatch) || input.replacesFile) return []
   const [topFolder = ''] = firstPatch.files[0]?.split('/') ?? []
   return [
     runbookBlock.introduction(
@@ -75,7 +75,7 @@ export function buildReversePatchBlocks(
   sentenceBeforePatchNames: string,
 ): readonly RunbookBlock[] | null {
   const patches = listPatches(input)
-  if (patches.length === 0 || !patches.every(isAppliedWithGit)) return null
+  if (input.replacesFile || patches.length === 0 || !patches.every(isAppliedWithGit)) return null
   const patchFileNames = patches.map(({ name }) => name)
 
   const changedFiles = patches.flatMap((patch) => patch.files)
@@ -122,13 +122,29 @@ function buildApplyPatchBlocks(
     : `Upgrade vCluster to ${targetVersionLabel}`
   return [
     ...warningBlocks,
-    runbookBlock.command(
-      [buildGitApplyCommand(patchFileName, files), ...buildLockUpdateCommands([patch])],
-      t`If Git rejects the patch because you have edited lines near it, make its changes manually.`,
-    ),
+    input.replacesFile
+      ? buildReplaceFileBlock(input, patchFileName, files)
+      : runbookBlock.command(
+          [buildGitApplyCommand(patchFileName, files), ...buildLockUpdateCommands([patch])],
+          t`If Git rejects the patch because you have edited lines near it, make its changes manually.`,
+        ),
     ...buildApplySecretsBlocks(input, files),
     ...buildCommitBlocks(input, [patch], commitMessage),
   ]
+}
+
+/** With several upgrades, the download has a folder for each, named after its patch. */
+function buildReplaceFileBlock(
+  input: PlanInput,
+  patchFileName: string,
+  [file = '']: readonly string[],
+): RunbookBlock {
+  const hasFolders = listPatches(input).filter(isAppliedWithGit).length > 1
+  return runbookBlock.introduction(
+    hasFolders
+      ? t`Replace ${file} with ${patchFileName.replace(/\.patch$/, '/') + file} from the download, and keep a copy of the old file. If you have edited it meanwhile, open it again first.`
+      : t`Download ${file}, and use it in place of yours. Keep a copy of the old file. If you have edited it meanwhile, open it again first.`,
+  )
 }
 
 /**

@@ -8,6 +8,7 @@ import { type PlanFile, type PlanInput, type PlannedUpgrade, type PlanStep, rend
 import {
   buildImpossibleUpgradeSteps,
   buildHarmfulFilesStep,
+  buildRejectedOldValuesStep,
   buildRejectedValuesStep,
 } from './blocking-steps.ts'
 import { buildUpgradeAndRecoverySteps } from './cluster-steps.ts'
@@ -20,6 +21,7 @@ import {
 import { addGuardsAndRemoveRepeats } from './finish-steps.ts'
 import { buildDigestReplacementSteps } from './image-steps.ts'
 import { findNewHostChecks, buildPreparationSteps } from './preparations.ts'
+import { shortenRestartOnlyPlan } from './restart-only.ts'
 import { mergeUpgradesIntoTables } from './table.ts'
 import { findAutomaticCorrections } from './automatic-corrections.ts'
 import { switchesToOrFromGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
@@ -54,6 +56,8 @@ export interface Plan {
   readonly steps: readonly PlanStep[]
   /** The steps for display: upgrades that differ only in their version are merged into one table. */
   readonly stepsForDisplay: readonly PlanStep[]
+  /** The change at most restarts pods, so `stepsForDisplay` is short, and its backup optional. */
+  readonly isRestartOnly?: boolean
   /** The upgrades to intermediate versions, if any. */
   readonly intermediateUpgrades: readonly IntermediateUpgrade[]
   /** The upgrades that the steps make, in order; none if the change is blocked. */
@@ -80,7 +84,13 @@ export interface Plan {
  */
 export function buildPlan(input: PlanInput): Plan {
   const draft = draftPlan(input)
-  return findPlanBlockedBeforeCorrections(input, draft) ?? correctAndCompletePlan(input, draft)
+  const plan = findPlanBlockedBeforeCorrections(input, draft) ?? correctAndCompletePlan(input, draft)
+  const doubtStep = buildRejectedOldValuesStep(input.runningRelease)
+  if (!doubtStep || input.newRelease.helmRejections.length > 0) return plan
+  // Commands need the running manifests, and a correction could keep an old value that never ran.
+  if (input.runningRelease.helmRejections.length > 0 || plan.steps.some(({ edits }) => edits !== undefined))
+    return completePlanWithoutUpgrades({ ...draft, intermediateUpgrades: [] }, [doubtStep])
+  return { ...plan, steps: [doubtStep, ...plan.steps], stepsForDisplay: [doubtStep, ...plan.stepsForDisplay] }
 }
 
 type PlanWithoutSteps = Omit<Plan, 'steps' | 'stepsForDisplay'>
@@ -254,13 +264,16 @@ function completePlanWithUpgrades(
   // A table shows one set of commands for several upgrades, which does not work if each has its own Git
   // patch.
   const hasPatchForEachUpgrade = input.patchesByUpgradeId !== undefined
-  const stepsForDisplay = hasPatchForEachUpgrade ? allSteps : mergeUpgradesIntoTables(input, allSteps)
+  const shortSteps = shortenRestartOnlyPlan(input, upgrades, allSteps)
+  const stepsForDisplay =
+    shortSteps ?? (hasPatchForEachUpgrade ? allSteps : mergeUpgradesIntoTables(input, allSteps))
   // A "guard" runs before a command, and checks that kubectl points to the right cluster.
   return {
     ...draft,
     upgrades,
     files: filesToCreate,
     newHostChecks,
+    isRestartOnly: shortSteps !== null,
     steps: addGuardsAndRemoveRepeats(input, allSteps),
     stepsForDisplay: addGuardsAndRemoveRepeats(input, stepsForDisplay),
   }

@@ -17,6 +17,7 @@ test.each<[Partial<InstallerDetails>, string[] | null]>([
   [{}, null],
   [{ wrapper: 'vcluster' }, ['Chart.lock']],
   [{ isRendered: true }, null],
+  [{ tool: 'flux', timeoutMinutes: 10 }, null],
   [{ tool: 'flux', wrapper: 'vcluster' }, ['Chart.lock', 'spec.timeout']],
 ])('the check for %j mentions %j, and only reads', (installer, topics) => {
   const [check] = buildPreparationSteps({ ...usual, installer: { ...usual.installer, ...installer } }, [], [])

@@ -70,7 +70,8 @@ function buildCheckWhatRunsStep(input: PlanInput): PlanStep {
     ...checkBlocks,
   ]
   const { getTimeoutAdvice } = getInstallerOperations(input.installer)
-  if (getTimeoutAdvice) blocks.push(runbookBlock.text(getTimeoutAdvice()))
+  const hasLongTimeout = input.installer.timeoutMinutes !== undefined
+  if (getTimeoutAdvice && !hasLongTimeout) blocks.push(runbookBlock.text(getTimeoutAdvice()))
   blocks.push(...buildKnownDefectWarnings(input))
   return { id: 'check', title: t`Check what runs`, blocks }
 }

@@ -10,6 +10,7 @@ import { isRecoveryStep } from './recovery-steps.ts'
 interface PlanToDescribe {
   readonly steps: readonly PlanStep[]
   readonly upgrades: readonly PlannedUpgrade[]
+  readonly isRestartOnly?: boolean
 }
 
 /** Checks whether a required upgrade has any of the named effects. */
@@ -37,7 +38,9 @@ export function describePlanRestarts(plans: readonly PlanToDescribe[]): string {
   const restartsMachinesInTurn = hasEffect('services-restart')
   if (restartsMachinesInTurn) return t`The machines restart one at a time.`
 
-  const hasControlPlaneOutage = hasEffect(...controlPlaneOutageEffects) || plans.some(stopsControlPlane)
+  const isBackupOptional = plans.every(({ isRestartOnly }) => isRestartOnly)
+  const hasControlPlaneOutage =
+    hasEffect(...controlPlaneOutageEffects) || (!isBackupOptional && plans.some(stopsControlPlane))
   const restartsControlPlane = hasControlPlaneOutage || hasEffect('rolling', 'rollout-stuck')
   const whatRestarts = describeWhatRestarts(hasEffect, { restartsControlPlane })
   if (whatRestarts === null) return t`Nothing restarts.`

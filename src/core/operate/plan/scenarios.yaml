@@ -34,7 +34,7 @@ a change without downtime is checked, backed up, and can be rolled back:
   change: rolling deployed
   steps:
     check: config current-context … helm history shop … --max=1 … get statefulset/shop-etcd deployment/shop … chart 0.36.1 without errors
-    back-up: etcdctl snapshot save
+    back-up: etcdutl 3.6, … etcdctl snapshot save
     upgrade: helm upgrade shop … --values=values.yaml
     roll-back: helm history shop … REVISION='NUMBER' helm rollback shop "$REVISION" … rollout status … the same with both values
 

@@ -70,7 +70,9 @@ const swapDataScript =
 export const etcdProcedures: BackupProcedures = {
   backUp(context, saveValuesCommands) {
     const access = findEtcdAccess(context)
-    return access ? buildEtcdBackupBlocks(access, saveValuesCommands) : []
+    const image = read.scalarAsString(context.deployedEtcd?.container, ['image'])
+    const etcdMinor = access?.deployedContainer && etcdVersionPattern.exec(image)?.groups?.['minor']
+    return access ? buildEtcdBackupBlocks(access, saveValuesCommands, etcdMinor) : []
   },
   restore(context) {
     if (context.topology.store === 'deployed-etcd') return buildDeployedRestoreBlocks(context)
@@ -87,6 +89,7 @@ export const etcdProcedures: BackupProcedures = {
 export function buildEtcdBackupBlocks(
   access: EtcdAccess,
   saveValuesCommands: readonly PrintedCommand[] = [],
+  etcdMinor?: string,
 ): readonly RunbookBlock[] {
   const snapshotFile = getWorkFilePath('snapshot')
   const backupScript = wrapWithEtcdConnection(
@@ -102,7 +105,11 @@ export function buildEtcdBackupBlocks(
     ...saveValuesCommands,
   )
   return [
-    runbookBlock.text(t`Use etcdctl and etcdutl of the same minor version as etcd.`),
+    runbookBlock.text(
+      etcdMinor
+        ? t`Use etcdctl and etcdutl 3.${etcdMinor}, the same minor version as etcd.`
+        : t`Use etcdctl and etcdutl of the same minor version as etcd.`,
+    ),
     ...buildEtcdCertificatesPrompt(access),
     runbookBlock.titledCommand(t`Save and verify a snapshot of etcd`, backupScript, formatBackupSafetyNote()),
   ]
