@@ -42,7 +42,13 @@ test.each([
   ['variables of the same names', writeRelease(old), '{substitute: {BUCKET: a, folder: b}}', ['error']],
   ['unknown variables', writeRelease(old), '{substituteFrom: [{kind: Secret, name: a}]}', ['error']],
   ['optional variables', writeRelease(old), optional, ['warning']],
-  ['an annotation against it', writeRelease(old, off), optional, ['info']],
+  ['an annotation against it', writeRelease(old, off), optional, []],
+  [
+    'an annotation on another release',
+    `${writeRelease(old)}---\n${writeRelease(old, off).replaceAll('shop', 'cart')}`,
+    optional,
+    ['warning'],
+  ],
   ["today's job", writeRelease(today), variables, []],
 ])('postBuild with %s', async (_, release, postBuild, severities) => {
   const { out } = await tryRun(['lint', 'r', '--all'], writeRepository(release, postBuild))

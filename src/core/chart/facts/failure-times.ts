@@ -83,3 +83,12 @@ export function estimateFailoverSecondsRange({
   const roundedToTenths = Math.round(10 * longestSeconds) / 10
   return [shortestSeconds, Math.ceil(roundedToTenths)]
 }
+
+/**
+ * Checks whether the control plane elects a leader. `chartMinor` is 37 for 0.37. One replica does so in 0.37.7
+ * and 0.38.0, but not in 0.37.0-rc.1. The first such release is unknown, so all of 0.37 counts.
+ * Source: loft-sh/vcluster cmd/vcluster/cmd/start.go.
+ * @checked 2026-12-29
+ */
+export const electsLeader = (replicas: number, chartMinor: number | null): boolean =>
+  replicas > 1 || (replicas === 1 && (chartMinor ?? 0) >= 37)

@@ -12,6 +12,8 @@ test.each<[string, Platform | null, string | null, string | null]>([
   ['default', 'aks', 'ssd', 'high'],
   ['default', null, null, null],
   ['default', 'gke', null, null],
+  ['hyperdisk-throughput-sc', 'gke', 'hdd', 'medium'],
+  ['our-hyperdisk-throughput', 'gke', 'hdd', 'low'],
   ['hyperdisk-fast', 'gke', 'ssd', 'low'],
   ['longhorn', 'bare-metal', 'net-block', 'high'],
   ['azurefile-premium', 'aks', 'net-file', 'high'],

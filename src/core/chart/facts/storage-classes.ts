@@ -59,6 +59,7 @@ const knownClasses: readonly KnownClasses[] = [
   defineClasses(gke, 'standard-rwo', 'ssd', 'high'), // Comes with GKE; balanced persistent disk, the usual default
   defineClasses(gke, 'standard', 'hdd', 'high'), // Comes with GKE; the old class, on hard disks
   defineClasses(gke, 'standard-rwx premium-rwx enterprise-rwx zonal-rwx', 'net-file', 'high'), // Filestore
+  defineClasses(gke, 'hyperdisk-throughput*', 'hdd', 'medium'), // You create it; 10 to 30 ms, like hard disks
   defineClasses(gke, 'hyperdisk-*', 'ssd', 'low'), // You create it
   defineClasses(gke, 'pd-ssd pd-balanced', 'ssd', 'medium'), // A disk type; you create a class with this name
   defineClasses(gke, 'pd-standard', 'hdd', 'medium'), // A disk type; you create a class with this name
@@ -105,6 +106,7 @@ const nameHints: readonly { readonly pattern: RegExp; readonly kind: StorageKind
   { pattern: /s3|blob|fuse/, kind: 'object' },
   { pattern: /nfs|efs|smb|cifs|azurefile|cephfs|gluster|rwx|filestore/, kind: 'net-file' },
   { pattern: /hdd|sata|spinning|st1|sc1|magnetic|cold|archive|slow|bronze|pd-standard/, kind: 'hdd' },
+  { pattern: /hyperdisk-?throughput/, kind: 'hdd' },
   { pattern: /local|hostpath/, kind: 'local' },
   { pattern: /ssd|nvme|premium|fast|io1|io2|gp3|ultra|hyperdisk|balanced|gold|platinum/, kind: 'ssd' },
 ]

@@ -182,9 +182,11 @@ function predictApi(
   const recoveries = listRecoveriesNeededForApi(context, controlPlane, etcd)
   if (recoveries.length > 0) return toFailureEffect('down', recoveries.reduce(pickLaterRecovery))
   if (isHostApiDown(context.failure)) {
-    // Several replicas elect a leader, which exits if it cannot renew its Lease on the host cluster.
-    const hasLeaderElection = controlPlane.totalCount > 1
-    return hasLeaderElection ? toFailureEffect('partly', whenHostApiIsBack) : workingEffect
+    // The leader exits if it cannot renew its Lease on the host cluster.
+    if (controlPlane.totalCount > 1) return toFailureEffect('partly', whenHostApiIsBack)
+    return context.installation.doesSinglePodElect
+      ? toFailureEffect('down', whenHostApiIsBack)
+      : workingEffect
   }
   return hasDeadNodes(context.failure) ? predictApiWithDeadNodes(context, controlPlane, etcd) : workingEffect
 }

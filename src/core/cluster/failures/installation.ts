@@ -13,7 +13,7 @@ import {
 import { deriveTopology } from '../topology/topology.ts'
 import { findControlPlaneWorkload, getDnsLocation, type Workload } from '../topology/workloads.ts'
 import { type Config, defaultKubeVersion } from '../../config.ts'
-import { recoverySecondsRanges } from '../../chart/facts/failure-times.ts'
+import { electsLeader, recoverySecondsRanges } from '../../chart/facts/failure-times.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isNodeAffinityTooLarge } from '../needs/label-requirements.ts'
@@ -110,6 +110,7 @@ export function buildInstallationModel(
     workloads: modelWorkloads({ controlPlane, etcd, coredns }, context),
     dns: dnsLocation,
     lease: readLeaseSettings(effectiveValues),
+    doesSinglePodElect: electsLeader(1, parseMinorNumber(minor)),
     hasPrivateNodes: read.isTrue(effectiveValues, ['privateNodes', 'enabled']),
     hasOversizedNodeAffinity: presentWorkloads.some(({ podSpec }) => isNodeAffinityTooLarge(podSpec)),
   }

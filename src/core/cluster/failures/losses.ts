@@ -36,6 +36,8 @@ export interface InstallationOnHost {
   /** Where DNS runs: in its own pods, or in the control plane. With `none`, we know of no DNS server. */
   readonly dns: 'pods' | 'embedded' | 'none'
   readonly lease: LeaseTiming
+  /** Even a control plane with one pod must hold the Lease. */
+  readonly doesSinglePodElect?: boolean
 }
 
 /** What fails. The one key of the object tells the kind of failure. */

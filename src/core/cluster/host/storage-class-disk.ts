@@ -11,7 +11,7 @@ const fileProvisionerPattern = /efs|nfs|file|cephfs/
 const localProvisionerPattern = /local-path|openebs\.io\/local|topolvm/
 
 /** Matches the parameter `type` of a hard disk on AWS (`st1`) or Google Cloud (`pd-standard`). */
-const hddTypePattern = /^(?:pd-standard|st1|sc1|standard)$/
+const hddTypePattern = /^(?:pd-standard|hyperdisk-throughput|st1|sc1|standard)$/
 /**
  * Matches the parameter `type` of an SSD on AWS (`gp3`) or Google Cloud (`pd-ssd`). With `dynamic`, Google
  * Cloud picks the type that suits the node.
@@ -22,7 +22,8 @@ const ssdSkuPattern = /SSD|Premium/
 /** Matches a name that people gave to a pool or disk, such as `fast-nvme`. */
 const ssdNamePattern = /ssd|nvme/
 
-const azureSkuParameterNames = ['skuName', 'skuname', 'storageaccounttype']
+/** Azure's driver ignores the case of parameter names. */
+const azureSkuParameterPattern = /^(?:skuName|storageAccountType)$/i
 
 /** Returns the kind of disk, or null if neither the provisioner nor the parameters tell. */
 export function classifyStorageClassDisk(provisioner: string, parameters: JsonObject): StorageKind | null {
@@ -46,6 +47,8 @@ export function classifyStorageClassDisk(provisioner: string, parameters: JsonOb
 
 /** Returns the disk type of a storage class on Azure, such as `Premium_ZRS`, or null for other classes. */
 export function findAzureSku(parameters: JsonObject): string | null {
-  const skus = azureSkuParameterNames.map((name) => read.string(parameters, [name]))
+  const skus = Object.keys(parameters)
+    .filter((name) => azureSkuParameterPattern.test(name))
+    .map((name) => read.string(parameters, [name]))
   return skus.find((sku) => sku !== '') ?? null
 }

@@ -1,13 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
-import { joinFlagsWithValues } from '../../../cluster/topology/args.ts'
-import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { type Path, type JsonObject, isObject, type Json } from '../../../text/json.ts'
+import { joinFlagsWithValues, takesNextItemAsValue } from '../../../cluster/topology/args.ts'
+import { type Path, isObject, type Json } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import {
   buildExtraArgsPath,
   buildRemoveFlagEdit,
   buildReplaceFlagEdit,
+  hasGeneratedFlags,
   type KubernetesComponent,
   kubernetesComponents,
   parseDashedFlagName,
@@ -15,6 +15,8 @@ import {
 import { featureGateRules } from './flags/feature-gates.ts'
 import { flagFileMissingRule } from './flags/flag-files.ts'
 import { oidcFlagsRule } from './flags/oidc.ts'
+import { removedControllerRule } from './flags/removed-controller.ts'
+import { tokenIssuerRule } from './flags/token-issuer.ts'
 import { unknownFlagRule } from './flags/unknown-flags.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { fix } from '../../engine/fixes.ts'
@@ -51,6 +53,8 @@ export const componentFlagRules: readonly Rule[] = [
   unknownFlagRule,
   flagFileMissingRule,
   oidcFlagsRule,
+  removedControllerRule,
+  tokenIssuerRule,
   {
     id: 'flag-duplicate',
     alsoInDeploymentModes: ['standalone', 'docker'],
@@ -105,10 +109,7 @@ function checkDuplicateFlags(context: RuleContext, component: KubernetesComponen
   // The two items `--v` and `2` become one argument, whose `joinedArgument` is `--v=2`.
   const args = joinFlagsWithValues(read.list(context.values, listPath))
   const lastArgByName = new Map(args.map((arg) => [parseDashedFlagName(arg.joinedArgument), arg]))
-  // With a custom command, the control plane generates no flags.
-  const hasCustomCommand =
-    read.list(context.values, [...valuePaths.k8sDistro, component, 'command']).length > 0
-  const hasGeneratedFlags = component === 'apiServer' && !hasCustomCommand
+  const replacesFlags = component === 'apiServer' && hasGeneratedFlags(context, component)
 
   const findings: RawFinding[] = []
   for (const { joinedArgument, index } of args) {
@@ -119,7 +120,7 @@ function checkDuplicateFlags(context: RuleContext, component: KubernetesComponen
       const finding = buildRepeatedFlagFinding(context, itemPath, joinedArgument)
       const isValueLost = lastArg?.joinedArgument !== joinedArgument
       findings.push(isValueLost ? { ...finding, severity: 'warning' } : finding)
-    } else if (hasGeneratedFlags && generatedFlagNames.has(name)) {
+    } else if (replacesFlags && generatedFlagNames.has(name)) {
       findings.push(buildGeneratedFlagFinding(context, itemPath, joinedArgument))
     }
   }
@@ -168,30 +169,52 @@ function checkFlagFormats(context: RuleContext, component: KubernetesComponent):
 function buildMalformedFlagFinding(context: RuleContext, itemPath: Path, flag: Json): RawFinding {
   const message = t`${toShortText(flag)} is not a valid flag: use the form --name=value.`
   const finding = { paths: [itemPath], message }
-  const repairedFlag = repairFlag(flag)
-  if (repairedFlag === null) return finding
+  const repair = repairFlag(context, itemPath, flag)
+  if (repair === null) return finding
+  const createFix = repair.isCertain ? fix.safe : fix.toConfirm
   return {
     ...finding,
-    fix: fix.safe(t`Write ${repairedFlag}`, buildReplaceFlagEdit(context, itemPath, repairedFlag)),
+    fix: createFix(t`Write ${repair.text}`, buildReplaceFlagEdit(context, itemPath, repair.text)),
   }
 }
 
-/** Rewrites a malformed flag as `--name=value`. Returns null if its meaning is unclear. */
-function repairFlag(flag: Json): string | null {
-  const text = isObject(flag) ? joinOnlyEntry(flag) : flag
-  if (typeof text !== 'string') return null
-  const groups = malformedFlagPattern.exec(text)?.groups
-  return groups ? `--${groups['name']}=${groups['value']}` : null
+interface RepairedItem {
+  readonly text: string
+  /** False if the typed text is unknown, or may mean something else. */
+  readonly isCertain: boolean
 }
 
-/**
- * YAML reads the item `- --v: 4` as a map with one entry. Returns `--v=4` for that map, and null for a map
- * with more or fewer entries.
- */
-function joinOnlyEntry(map: JsonObject): string | null {
-  const [entry, ...otherEntries] = Object.entries(map)
+/** Rewrites a malformed item, and keeps its value as it was typed. Returns null if its meaning is unclear. */
+function repairFlag(context: RuleContext, itemPath: Path, flag: Json): RepairedItem | null {
+  if (typeof flag === 'string') return rewriteAsFlag({ text: flag, isCertain: true })
+  // YAML reads an item with a colon before a space or at its end as a map with one entry.
+  const [entry, ...otherEntries] = isObject(flag) ? Object.entries(flag) : []
   if (!entry || otherEntries.length > 0) return null
-  const [name, value] = entry
-  const valueText = typeof value === 'string' ? value : JSON.stringify(value)
-  return `${name}=${valueText}`
+  const [key, value] = entry
+  const typedValue = recoverValueText(context, [...itemPath, key], value)
+  const spelling = context.findScalarSpelling?.(itemPath, flag) ?? null
+  const typedItem = { text: spelling ?? `${key}: ${typedValue.text}`.trimEnd(), isCertain: spelling !== null }
+
+  const previousItem = read.list(context.values, itemPath.slice(0, -1))[Number(itemPath.at(-1)) - 1]
+  const isValueOfPreviousItem = takesNextItemAsValue(previousItem, typedItem.text)
+  if (isValueOfPreviousItem) return { ...typedItem, isCertain: typedItem.isCertain && value === null }
+  const isColonInValue = /[=\s]/.test(key)
+  if (isColonInValue) return validFlagPattern.test(typedItem.text) ? typedItem : rewriteAsFlag(typedItem)
+  // In `--v: 4`, the colon stands for the equals sign.
+  return typeof value === 'object'
+    ? null
+    : rewriteAsFlag({ ...typedValue, text: `${key}=${typedValue.text}` })
+}
+
+function recoverValueText(context: RuleContext, path: Path, value: Json): RepairedItem {
+  if (value === null || typeof value === 'string') return { text: value ?? '', isCertain: true }
+  const spelling = context.findScalarSpelling?.(path, value) ?? null
+  // A boolean flag rejects YAML's `yes` and `off`, which another flag may take as text.
+  const isAmbiguous = typeof value === 'boolean' && spelling?.toLowerCase() !== String(value)
+  return { text: spelling ?? JSON.stringify(value), isCertain: spelling !== null && !isAmbiguous }
+}
+
+function rewriteAsFlag({ text, isCertain }: RepairedItem): RepairedItem | null {
+  const groups = malformedFlagPattern.exec(text)?.groups
+  return groups ? { text: `--${groups['name']}=${groups['value']}`, isCertain } : null
 }

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { read } from '../../../text/values/tree.ts'
+import { getAtPath, isSameJson, read } from '../../../text/values/tree.ts'
 import { corednsExample, isCorednsDisabled, runsPods } from './coredns.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
@@ -132,7 +132,39 @@ const noServiceRule: Rule = {
   },
 }
 
+/** Only the default manifests read these keys of `controlPlane.coredns`. */
+const replacedKeys = ['deployment', 'service', 'security', 'priorityClassName', 'overwriteConfig']
+
+const ignoredSettingsRule: Rule = {
+  id: 'coredns-settings-ignored',
+  severity: 'info',
+  title: 'Custom CoreDNS manifests ignore these settings',
+  why: 'overwriteManifests replaces all manifests of CoreDNS, including its Deployment and its Service.',
+  docs,
+  check({ values, catalog }) {
+    const manifestsText = read.string(values, overwriteManifestsPath)
+    if (manifestsText === '' || isCorednsDisabled(values)) return []
+    // Embedded CoreDNS has a rule of its own, and may still read the Corefile.
+    if (read.isTrue(values, [...valuePaths.coredns, 'embedded'])) return []
+    const paths = replacedKeys
+      .map((key) => [...valuePaths.coredns, key])
+      .filter((path) => !isSameJson(getAtPath(values, path), getAtPath(catalog.defaults, path)))
+    return paths.map((path) => ({
+      paths: [path],
+      message: t`overwriteManifests replaces what ${path.slice(1).join('.')} configures. Make the change in those manifests.`,
+    }))
+  },
+  examples: {
+    bad: [
+      corednsExample({ overwriteManifests: sampleDeployment, deployment: { replicas: 3 } }),
+      corednsExample({ overwriteManifests: sampleDeployment, overwriteConfig: '.:1053 {\n}\n' }),
+    ],
+    good: [manifestsExample(sampleDeployment), corednsExample({ deployment: { replicas: 3 } })],
+  },
+}
+
 export const corednsOverwriteRules: readonly Rule[] = [
+  ignoredSettingsRule,
   noKubernetesPluginRule,
   noWorkloadRule,
   skipWithPrivateNodes(noServiceRule),

@@ -1,13 +1,14 @@
 import { t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { estimateFailoverSecondsRange } from '../../../chart/facts/failure-times.ts'
+import { isInVersionRange } from '../../../chart/facts/defects.ts'
+import { electsLeader, estimateFailoverSecondsRange } from '../../../chart/facts/failure-times.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
-// Several control-plane replicas elect a leader through a Lease. These rules check the three timings of that
+// The control-plane replicas elect a leader through a Lease. These rules check the three timings of that
 // election: the lease duration, the renew deadline and the retry period. Each rule skips the cases that
 // another one reports, such as a timing below 1 second.
 
@@ -45,17 +46,21 @@ export const leaderElectionRules: readonly Rule[] = [
     title: 'Leader lease is too short',
     why: 'The leader must be able to renew its lease before it expires. Otherwise every replica exits at startup.',
     docs: leaderElectionSources,
-    check: checkLeaseOutlastsDeadline,
+    check: onlyWithElection(checkLeaseOutlastsDeadline),
     examples: {
       bad: [
         buildElectionExample({ leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
         buildElectionExample({ leaseDuration: 30 }),
         buildElectionExample({ replicas: 2, leaseDuration: 1, renewDeadline: 1, retryPeriod: 1 }),
+        { chart: '0.37', ...buildElectionExample({ replicas: 1, leaseDuration: 30 }) },
       ],
       good: [
         buildElectionExample({ leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }),
         buildElectionExample({}),
-        buildElectionExample({ replicas: 1, leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
+        {
+          chart: '0.36',
+          ...buildElectionExample({ replicas: 1, leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
+        },
         buildElectionExample({ leaseDuration: 41, renewDeadline: 40, retryPeriod: 15 }),
       ],
     },
@@ -66,8 +71,7 @@ export const leaderElectionRules: readonly Rule[] = [
     title: 'Leader election time below 1 second',
     why: 'All three times must be at least 1 second, or every replica exits at startup. A time set to null counts as 0.',
     docs: leaderElectionSources,
-    check({ values, topology }) {
-      if (topology.controlPlaneReplicas <= 1) return []
+    check: onlyWithElection(({ values }) => {
       const invalidPaths = timingPaths.filter((path) => {
         // Null counts as 0. A string such as `60s` is left to the rule `ha-lease-type`.
         const value = getAtPath(values, path) ?? 0
@@ -77,7 +81,7 @@ export const leaderElectionRules: readonly Rule[] = [
       const names = invalidPaths.map((path) => path.at(-1)).join(', ')
       const message = t`${names} must be at least 1 second.`
       return [{ paths: invalidPaths, message, fix: buildTimingsFix(chartDefaultTimings) }]
-    },
+    }),
     examples: {
       bad: [
         buildElectionExample({ retryPeriod: 0 }),
@@ -87,7 +91,7 @@ export const leaderElectionRules: readonly Rule[] = [
       good: [
         buildElectionExample({}),
         buildElectionExample({ retryPeriod: 1 }),
-        buildElectionExample({ replicas: 1, retryPeriod: 0 }),
+        { chart: '0.36', ...buildElectionExample({ replicas: 1, retryPeriod: 0 }) },
       ],
     },
   },
@@ -125,7 +129,7 @@ export const leaderElectionRules: readonly Rule[] = [
     title: 'A slow host API server can restart the controllers',
     why: 'A leader that cannot renew its lease in time exits. With so little room, one slow answer is enough.',
     docs: leaderElectionSources,
-    check: checkTightTimings,
+    check: onlyWithElection(checkTightTimings),
     examples: {
       bad: [
         buildElectionExample({ leaseDuration: 60, renewDeadline: 19, retryPeriod: 15 }),
@@ -137,7 +141,10 @@ export const leaderElectionRules: readonly Rule[] = [
         buildElectionExample({ leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }),
         buildElectionExample({}),
         buildElectionExample({ leaseDuration: 10, renewDeadline: 8, retryPeriod: 5 }),
-        buildElectionExample({ replicas: 1, leaseDuration: 9, renewDeadline: 8, retryPeriod: 5 }),
+        {
+          chart: '0.36',
+          ...buildElectionExample({ replicas: 1, leaseDuration: 9, renewDeadline: 8, retryPeriod: 5 }),
+        },
         buildElectionExample({ leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
         buildElectionExample({ leaseDuration: 8, renewDeadline: 8, retryPeriod: 2 }),
       ],
@@ -162,8 +169,9 @@ export const leaderElectionRules: readonly Rule[] = [
   {
     id: 'ha-lease-unused',
     severity: 'info',
+    versions: { to: '0.36' },
     title: 'Leader election timings have no effect',
-    why: 'A single replica does not elect a leader.',
+    why: 'Up to 0.36, a single replica does not elect a leader.',
     docs: ['loft-sh/vcluster cmd/vcluster/cmd/start.go@v0.36.1'],
     check({ values, topology }) {
       if (topology.controlPlaneReplicas !== 1) return []
@@ -189,7 +197,7 @@ export const leaderElectionRules: readonly Rule[] = [
     title: 'Renew deadline is too short',
     why: 'At least one retry must fit before the deadline, and it may come after up to 1.2 times retryPeriod. Otherwise every replica exits at startup.',
     docs: leaderElectionSources,
-    check: checkRetryFitsDeadline,
+    check: onlyWithElection(checkRetryFitsDeadline),
     examples: {
       bad: [
         buildElectionExample({ leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
@@ -199,14 +207,28 @@ export const leaderElectionRules: readonly Rule[] = [
       good: [
         buildElectionExample({ leaseDuration: 60, renewDeadline: 19, retryPeriod: 15 }),
         buildElectionExample({}),
-        buildElectionExample({ replicas: 1, leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
+        {
+          chart: '0.36',
+          ...buildElectionExample({ replicas: 1, leaseDuration: 60, renewDeadline: 18, retryPeriod: 15 }),
+        },
       ],
     },
   },
 ]
 
-function checkLeaseOutlastsDeadline({ values, topology }: RuleContext): readonly RawFinding[] {
-  if (topology.controlPlaneReplicas <= 1) return []
+/** We do not know which of these releases is the first in which one replica elects a leader. */
+const uncertainReleases = { since: '0.37.0', fixedIn: ['0.37.7'] }
+
+function onlyWithElection(check: Rule['check']): Rule['check'] {
+  return (context) => {
+    const replicas = context.topology.controlPlaneReplicas
+    if (!electsLeader(replicas, context.chartMinor)) return []
+    const isCertain = replicas > 1 || !isInVersionRange(uncertainReleases, context.catalog.chartVersion)
+    return check(context).map((finding) => (isCertain ? finding : { ...finding, severity: 'warning' }))
+  }
+}
+
+function checkLeaseOutlastsDeadline({ values }: RuleContext): readonly RawFinding[] {
   const { leaseDuration, renewDeadline } = readTimings(values)
   const isBelowOneSecond = leaseDuration < 1 || renewDeadline < 1
   if (isBelowOneSecond || leaseDuration > renewDeadline) return []
@@ -226,13 +248,13 @@ function checkLeaseOutlastsDeadline({ values, topology }: RuleContext): readonly
 /**
  * Reports timings that are valid, but so tight that one slow answer of the host API server costs the lease.
  */
-function checkTightTimings({ values, topology }: RuleContext): readonly RawFinding[] {
+function checkTightTimings({ values }: RuleContext): readonly RawFinding[] {
   const timings = readTimings(values)
   const { leaseDuration, renewDeadline, retryPeriod } = timings
   const slackSeconds = computeRetrySlackSeconds(timings)
   const areTimingsValid =
     renewDeadline >= 1 && retryPeriod >= 1 && slackSeconds > 0 && leaseDuration > renewDeadline
-  if (topology.controlPlaneReplicas <= 1 || !areTimingsValid) return []
+  if (!areTimingsValid) return []
 
   const isLeaseShort = leaseDuration < minAdvisedLeaseSeconds
   const causePaths: Path[] = []
@@ -246,8 +268,7 @@ function checkTightTimings({ values, topology }: RuleContext): readonly RawFindi
   return [{ paths: causePaths, message, fix: buildTimingsFix(chartDefaultTimings) }]
 }
 
-function checkRetryFitsDeadline({ values, topology }: RuleContext): readonly RawFinding[] {
-  if (topology.controlPlaneReplicas <= 1) return []
+function checkRetryFitsDeadline({ values }: RuleContext): readonly RawFinding[] {
   const timings = readTimings(values)
   const { leaseDuration, renewDeadline, retryPeriod } = timings
   const isBelowOneSecond = renewDeadline < 1 || retryPeriod < 1

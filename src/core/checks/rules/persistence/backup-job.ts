@@ -1,5 +1,4 @@
 import { t } from '../../../../i18n/index.ts'
-import { installerTraitsById, defaultInstallerId } from '../../../tool-names.ts'
 import {
   type BackupJob,
   backupSettingPatterns,
@@ -32,6 +31,7 @@ import {
   findCustomSnapshotImage,
   adaptBackupScratchSpace,
 } from '../../../chart/generators/backup-settings.ts'
+import { hasOptionalFluxVariables, mayFluxSubstituteJob } from './flux-substitution.ts'
 
 // The wizard can add a CronJob that backs up etcd to the host manifests. This rule checks that such a job
 // will work. It also finds the known faults of jobs that older versions of the wizard wrote.
@@ -132,7 +132,7 @@ function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readon
   // The damage is done: the faulty line has lost its variables.
   const isSubstituted = lines.some(isSubstitutedS3ScriptLine)
   // The damage is possible: the faulty line still has its variables.
-  const mayBeSubstituted = canInstallerSubstituteVariables(context) && lines.some(isFaultyS3ScriptLine)
+  const mayBeSubstituted = lines.some(isFaultyS3ScriptLine) && mayFluxSubstituteJob(context)
   if (!isSubstituted && !mayBeSubstituted) return []
   if (!isInManifestsTemplate(context.values, job)) return []
 
@@ -144,32 +144,6 @@ function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readon
   const severity = hasOptionalFluxVariables(context) ? 'warning' : 'info'
   const message = t`If Flux substitutes variables with postBuild, it also replaces those of this backup job, and no backup reaches the bucket.`
   return [attachFix(buildPossibleFailureFinding(severity, message), substitutionFix)]
-}
-
-function canInstallerSubstituteVariables({ cluster }: RuleContext): boolean {
-  const runningInstallerId = cluster.previous?.installer?.tool
-  const installerId = runningInstallerId ?? cluster.tool ?? defaultInstallerId
-  return installerTraitsById[installerId].substitutesVariables === true
-}
-
-/**
- * Checks whether a Flux Kustomization takes variables from an optional ConfigMap or Secret, and no
- * HelmRelease opts out of the substitution.
- *
- * When we read a folder, we imitate the substitution of Flux, and so we normally see the damage. But we skip
- * an optional ConfigMap or Secret that the folder lacks. The real cluster may well have that object, so the
- * damage is then likely although we do not see it.
- */
-function hasOptionalFluxVariables({ findObjectsInFolder }: RuleContext): boolean {
-  if (!findObjectsInFolder) return false
-  const annotationPath = ['metadata', 'annotations', 'kustomize.toolkit.fluxcd.io/substitute']
-  const isSubstitutionDisabled = findObjectsInFolder('HelmRelease').some(
-    (helmRelease) => read.string(helmRelease, annotationPath) === 'disabled',
-  )
-  const variableSources = findObjectsInFolder('Kustomization').flatMap((kustomization) =>
-    read.objectList(kustomization, ['spec', 'postBuild', 'substituteFrom']),
-  )
-  return !isSubstitutionDisabled && variableSources.some((source) => read.isTrue(source, ['optional']))
 }
 
 /** Reports an image that we do not know, because it may lack etcdctl. All images that we know have it. */

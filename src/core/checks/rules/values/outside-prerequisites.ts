@@ -47,7 +47,13 @@ export const dnsPortRules: readonly Rule[] = [
     check: checkTenantDnsPort,
     examples: {
       bad: [ruleExample.syncToHost({ networkPolicies: { enabled: true } })],
-      good: [{}],
+      good: [
+        {},
+        ruleExample.controlPlane(
+          { coredns: { service: { spec: { ports: [{ port: 53, targetPort: 53 }] } } } },
+          { sync: { toHost: { networkPolicies: { enabled: true } } } },
+        ),
+      ],
     },
   },
 ]
@@ -100,16 +106,26 @@ function checkEksDnsPort({ values, cluster }: RuleContext): readonly RawFinding[
   if (cluster.platform !== 'eks') return []
   const isCorednsDisabled = read.switchAsString(values, [...valuePaths.coredns, 'enabled']) === 'false'
   const hasPrivateNodes = read.isTrue(values, ['privateNodes', 'enabled'])
-  if (isCorednsDisabled || hasPrivateNodes) return []
+  if (isCorednsDisabled || hasPrivateNodes || hasOtherDnsPort(values)) return []
   const message = t`The security groups of your nodes must allow port 1053 (UDP and TCP) between them.`
   // No setting causes this finding, so it is shown at the form field for the platform.
   return [{ paths: [], configField: 'cluster.platform', message }]
 }
 
 function checkTenantDnsPort({ values }: RuleContext): readonly RawFinding[] {
-  if (!read.isTrue(values, policySyncPath)) return []
+  if (!read.isTrue(values, policySyncPath) || hasOtherDnsPort(values)) return []
   const message = t`Egress policies in the virtual cluster must allow port 1053 (UDP and TCP) as well as port 53.`
   return [{ paths: [policySyncPath], message }]
+}
+
+/** Checks whether custom manifests, or else custom ports of the DNS Service, do without port 1053. */
+function hasOtherDnsPort(values: JsonObject): boolean {
+  const manifests = read.string(values, [...valuePaths.coredns, 'overwriteManifests'])
+  if (manifests !== '') return !/\b1053\b/.test(manifests.replaceAll(/#.*/g, ''))
+  const targetPorts = read
+    .objectList(values, [...valuePaths.coredns, 'service', 'spec', 'ports'])
+    .map((port) => port['targetPort'] ?? port['port'])
+  return targetPorts.length > 0 && targetPorts.every((port) => typeof port === 'number' && port !== 1053)
 }
 
 /** Guesses the controller of the Ingress from its class, or without a class from its annotations. */

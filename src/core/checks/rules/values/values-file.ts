@@ -4,13 +4,14 @@ import {
   isCertainTypo,
   listSchemaKeys,
   findSimilarName,
+  supportsSetting,
 } from '../../../chart/catalog/fields.ts'
 import { migrateValues } from '../../../chart/catalog/migrate.ts'
 import { findSettingMove } from '../../../chart/catalog/moves.ts'
 import type { SettingOfOtherVersions } from '../../../chart/catalog/other-versions.ts'
 import { settingRemovedInPatch } from '../../../chart/facts/patch-settings.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
-import { type Path, type JsonObject } from '../../../text/json.ts'
+import { isObject, type Path, type JsonObject } from '../../../text/json.ts'
 import {
   isSameJson,
   formatPath,
@@ -64,6 +65,7 @@ export const schemaRules: readonly Rule[] = [
           chart: '0.36',
           ...ruleExample.policies({ networkPolicy: { outgoingConnections: { platform: true } } }),
         },
+        ruleExample.controlPlane({ backingStore: { deployedEtcd: { enabled: true } } }),
       ],
       good: [ruleExample.statefulSet({ labels: { team: 'a' } })],
     },
@@ -137,7 +139,44 @@ function reportUnknownKey(
 
   const finding = { paths: [path], message: rejection.message, fix: removeFix }
   const renameFix = buildTypoFix(context, unknownKey)
-  return renameFix ? { ...finding, fix: renameFix, alternatives: [removeFix] } : finding
+  if (renameFix) return { ...finding, fix: renameFix, alternatives: [removeFix] }
+  return reportMisnamedStore(context, unknownKey) ?? finding
+}
+
+/** The words by which people name each backing store, in any order. The first match counts. */
+const wordsByStore = {
+  'etcd.embedded': [/etcd/i, /embed/i],
+  'etcd.deploy': [/etcd/i, /deploy/i],
+  'etcd.external': [/etcd/i, /external/i],
+  'database.embedded': [/database|db|sqlite/i, /embed|sqlite/i],
+  'database.external': [/database|db|postgres|mysql/i, /external|postgres|mysql|mariadb/i],
+}
+
+/** Matches the sections in which a key such as `embeddedEtcd` can only mean a backing store. */
+const storeParentPattern = /^controlPlane(?:\.backingStore(?:\.etcd|\.database)?)?$/
+
+/** Removing such a key would leave SQLite, which cannot be changed later. */
+function reportMisnamedStore(context: RuleContext, { path, knownOverrides }: UnknownKey): RawFinding | null {
+  if (!storeParentPattern.test(formatPath(path.slice(0, -1)))) return null
+  const name = formatPath(path)
+  const [store] =
+    Object.entries(wordsByStore).find(([, words]) => words.every((word) => word.test(name))) ?? []
+  if (store === undefined) return null
+  const storePath = splitDottedPath(`controlPlane.backingStore.${store}`)
+  if (!supportsSetting(context.catalog, storePath)) return null
+
+  const message = t`${name} does not exist. This backing store is set in ${formatPath(storePath)}.`
+  const finding = { paths: [path], message, fix: buildRemoveFix(path) }
+  const value = getAtPath(context.overrides, path)
+  const settings = typeof value === 'boolean' ? { enabled: value } : value
+  if (!isObject(settings) || getAtPath(context.overrides, storePath) !== undefined) return finding
+  const edits = tryFitEditsToSchema(context, knownOverrides, [
+    editValue.unset(path),
+    editValue.set(storePath, settings),
+  ])
+  if (!edits) return finding
+  const moveFix = fix.toConfirm(t`Move it to ${formatPath(storePath)}`, ...edits)
+  return { ...finding, fix: moveFix, alternatives: [finding.fix] }
 }
 
 /**
@@ -237,13 +276,17 @@ function buildNewFormatFix({ overrides, catalog }: RuleContext, path: Path): Fix
   return move ? fix.toConfirm(t`Use the new format`, ...move.edits) : null
 }
 
-/** Builds a fix that quotes a number or boolean, if the chart takes a string there. */
+/** Builds a fix that quotes a number, a boolean or a flag with a colon, if the chart takes a string there. */
 function buildAddQuotesFix(context: RuleContext, path: Path): Fix | null {
   const value = getAtPath(context.overrides, path)
-  if (typeof value !== 'number' && typeof value !== 'boolean') return null
+  if (typeof value !== 'number' && typeof value !== 'boolean' && !isObject(value)) return null
   if (findChartSetting(context.catalog, path)?.type !== 'string') return null
   // Parsing turns `1.0` into `1`, so the text to quote must come from the values file.
   const spellingInFile = context.findScalarSpelling?.(path, value) ?? null
+  if (isObject(value)) {
+    if (spellingInFile === null || !/^--[\w.-]+=/.test(spellingInFile)) return null
+    return fix.safe(t`Add quotes`, editValue.set(path, spellingInFile))
+  }
   // Quoting a boolean needs confirmation: someone who writes `storageClass: false` wants no class, and not a
   // class named "false".
   const isIntentCertain = spellingInFile !== null && typeof value === 'number'

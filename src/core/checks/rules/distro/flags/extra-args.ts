@@ -67,7 +67,20 @@ export function readComponentFlags(
   return flags
 }
 
-function isComponentEnabled(values: JsonObject, component: KubernetesComponent): boolean {
+export const readFlagValue = ({ text }: ComponentFlag): string => text.split('=').slice(1).join('=')
+
+/** Checks whether the component runs with the flags of the control plane, which a custom command drops. */
+export function hasGeneratedFlags(
+  { values, chartMinor }: RuleContext,
+  component: KubernetesComponent,
+): boolean {
+  const hasCustomCommand = read.list(values, [...valuePaths.k8sDistro, component, 'command']).length > 0
+  return (
+    resolveDistro(values, chartMinor) === 'k8s' && isComponentEnabled(values, component) && !hasCustomCommand
+  )
+}
+
+export function isComponentEnabled(values: JsonObject, component: KubernetesComponent): boolean {
   if (component === 'scheduler') return schedulerSwitchPaths.some((path) => read.isTrue(values, path))
   // The API server and the controller manager run unless `enabled` is false, as a boolean or as a string.
   return read.switchAsString(values, [...valuePaths.k8sDistro, component, 'enabled']) !== 'false'
