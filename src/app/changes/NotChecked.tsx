@@ -1,4 +1,8 @@
-import { type ChangeAnalysis, findUncheckedVersions } from '../../core/cluster/changes/index.ts'
+import {
+  type ChangeAnalysis,
+  describeRejectedOldValues,
+  findUncheckedVersions,
+} from '../../core/cluster/changes/index.ts'
 import { resolveInstaller, installerTraitsById } from '../../core/index.ts'
 import {
   formatUncheckedField,
@@ -27,10 +31,12 @@ export function NotChecked({ report, analysis }: NotCheckedProps): React.JSX.Ele
   const areFilesMissing = report === null && hasOwnFile
   const hasUncheckedFields = Boolean(report?.uncheckedFields.length)
   const versions = analysis && findUncheckedVersions(analysis.runningRelease, analysis.newRelease)
-  if (!versions && !areFilesMissing && !hasUncheckedFields) return null
+  const oldValuesNote = analysis && describeRejectedOldValues(analysis.runningRelease)
+  if (!oldValuesNote && !versions && !areFilesMissing && !hasUncheckedFields) return null
   return (
     <Group title={getUncheckedFieldsTitle()}>
       <Panel>
+        {oldValuesNote && <PanelRow>{oldValuesNote}</PanelRow>}
         {versions && (
           <PanelRow>
             <p>

@@ -6,7 +6,7 @@ import {
   effectGroups,
   listChangedDefaults,
   getChartMinor,
-  isUpgradeUnchecked,
+  mayEffectsBeIncomplete,
 } from '../../core/cluster/changes/index.ts'
 import { findInstallerHeadline, type InstallerReport } from '../../repositories/fields/installer-report.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -92,7 +92,7 @@ function chooseHeadline(
     return { text: installerHeadline, tone: chooseInstallerTone(worstInstallerChange) }
   }
   const isUnchecked =
-    !hasProblemInSettings && isUpgradeUnchecked(analysis.runningRelease, analysis.newRelease)
+    !hasProblemInSettings && mayEffectsBeIncomplete(analysis.runningRelease, analysis.newRelease)
   return {
     text: analysis.describeWorstEffect().title,
     tone: isUnchecked ? 'warning' : tonesByEffectGroup[worstGroup],

@@ -7,6 +7,7 @@ import {
 } from '../../repositories/index.ts'
 import type { ReadingIo } from '../command.ts'
 import { assessClusterDifference } from '../plan/assess-difference.ts'
+import { isUnusedValuesFile } from '../plan/removal-title.ts'
 import type { AffectedCluster } from '../plan/repositories-report.ts'
 
 // The work behind `plan --from FOLDER --to FOLDER`, which reviewers run for a pull request: what the change
@@ -37,7 +38,7 @@ const severityRanks = {
   unknown: 1,
   warning: 2, // For example, a restart.
   info: 3,
-  notRunning: 4, // The virtual cluster is new, or the repository has no installer for it.
+  notRunning: 4, // The virtual cluster is new, or is only an unused values file.
 } as const
 
 /** Finds the virtual clusters that differ between two versions of a repository, with the effects on each. */
@@ -72,7 +73,7 @@ async function assessCluster(
     .filter((side) => side !== null)
     .map((side) => side.importedRelease)
   // The secrets in these values must be hidden in everything that is printed later.
-  for (const release of releases) io.secrets?.addInput(release.values)
+  for (const release of releases) io.secrets?.addRelease(release)
 
   const affectedCluster = await assessClusterDifference(cluster, fallbackChartVersion)
   const headerVersions = releases.flatMap((release) => getVersionKnownOnlyFromHeader(release) ?? [])
@@ -94,9 +95,7 @@ function getSeverityRank(cluster: AffectedCluster): number {
     // A virtual cluster that gets a new name or namespace also counts as removed.
     const isRenamed = cluster.identityChanges.length > 0
     if (isRenamed) return severityRanks.error
-    // `isInstallerFound` is null if we cannot tell. We then assume that the virtual cluster was installed.
-    const hadNoInstaller = cluster.latestSnapshot.isInstallerFound === false
-    return hadNoInstaller ? severityRanks.notRunning : severityRanks.error
+    return isUnusedValuesFile(cluster.latestSnapshot) ? severityRanks.notRunning : severityRanks.error
   }
   // The rank is that of the worst effect. If there may be unknown effects, it is at least as bad as
   // `unknown`.

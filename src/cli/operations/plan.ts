@@ -1,4 +1,5 @@
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
+import { findPrivateTextsNewToFile } from '../../core/cluster/secrets/by-origin/private-texts.ts'
 import type { Catalog, JsonObject } from '../../core/index.ts'
 import type { ReadingIo } from '../command.ts'
 import { addsSecretToCommittableFile, createUpgradedFile } from '../../repositories/index.ts'
@@ -7,6 +8,8 @@ import { toPlanJson, type PlanJson } from '../plan/json.ts'
 import { type LoadedChange, loadChange } from '../plan/load-change.ts'
 import type { PlanChangeOptions } from '../plan/options.ts'
 import { type ReleaseReplacement, toReplacementJson, detectReleaseReplacement } from '../plan/replacement.ts'
+import { describeChangedValue } from '../plan/repositories-report.ts'
+import { toPrintableLine } from '../safe-text.ts'
 import { UsageError } from '../usage-error.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { stripVersionPrefix } from '../built-in-charts.ts'
@@ -64,8 +67,25 @@ const patchVersionPattern = /^(?<minor>\d+\.\d+)\..*$/
 export function planChange(input: PlanChangeOptions, callerIo: OperationIo = {}): Promise<PlanResult> {
   return collectStderrLines(callerIo, async (io): Promise<PlanSuccess | { readonly ok: false }> => {
     const change = await loadChange(io, input)
-    return change ? planLoadedChange(change) : { ok: false }
+    if (!change) return { ok: false }
+    if (!change.runningRelease.rejectedOriginal) return planLoadedChange(change)
+    await printComparableEffects(change, io)
+    return { ok: false }
   })
+}
+
+/** Prints no steps, because their rollback would deploy the rejected file. */
+async function printComparableEffects(change: LoadedChange, io: ReadingIo): Promise<void> {
+  const { rows } = await buildChangeDetails(change)
+  const lines = rows
+    .filter(({ explanation }) => explanation !== '')
+    .map(
+      (row) => `  ${toPrintableLine(describeChangedValue(row))}
+`,
+    )
+  if (lines.length > 0)
+    io.err(`If the rest of it runs, the change has these effects:
+${lines.join('')}`)
 }
 
 async function planLoadedChange(change: LoadedChange): Promise<PlanSuccess> {
@@ -101,7 +121,7 @@ export function createFileForUpgradeStep(
 ): Promise<FileResult & WithStderrLines> {
   return collectStderrLines(callerIo, async (io): Promise<FileResult> => {
     const change = await loadChange(io, input)
-    if (!change) return { ok: false }
+    if (!change || change.runningRelease.rejectedOriginal) return { ok: false }
     for (const sentence of describeVersionsFromComments(change.versionsFromComments)) io.err(`${sentence}\n`)
     const step = await findUpgradeStep(change, version)
     if (isOnlyValues) {
@@ -192,8 +212,10 @@ function revealsSecret(
   const newInstallerText = isNewSideInstallerFile ? (newSideAsWritten.file ?? '') : ''
   // A secret counts as added only if `before` lacks it. So we pass both of the user's installer files there.
   const textsOfUser = [runningInstallerText, newInstallerText].join('\n')
-  return addsSecretToCommittableFile(
-    { name: fileName, before: textsOfUser, after: text },
-    listSecrets(step.values),
-  )
+  return addsSecretToCommittableFile({ name: fileName, before: textsOfUser, after: text }, [
+    ...listSecrets(step.values),
+    ...[runningSide, newSideAsWritten].flatMap((side) =>
+      findPrivateTextsNewToFile(step.values, side, textsOfUser),
+    ),
+  ])
 }

@@ -1,19 +1,19 @@
 import {
   type ChangedValueRow,
   type ChangeEffect,
-  listChangeEffects,
+  assessChange,
   buildChangeHeadline,
-  namespacePrunedEffect,
+  describeRejectedOldValues,
   releaseReplacedEffect,
   buildChangeRows,
   describeUncheckedVersions,
-  isUpgradeUnchecked,
+  mayEffectsBeIncomplete,
 } from '../../core/cluster/changes/index.ts'
 import {
   addInstallerEffects,
   type ClusterDifference,
   findInstallerHeadline,
-  mergeValuesThatFluxPreserves,
+  mergePreservedValues,
   listInstallerFieldEffects,
   describeReplacement,
   type UnknownReason,
@@ -59,7 +59,7 @@ export async function assessClusterDifference(
   if (!existsInBothStates) return assessAdditionOrRemoval(difference)
 
   // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
-  const values = mergeValuesThatFluxPreserves(
+  const values = mergePreservedValues(
     { ...before, values: before.importedRelease.values },
     { ...after, values: after.importedRelease.values },
   )
@@ -135,28 +135,38 @@ function getUpdateKind({ installerReport }: ClusterDifference): 'removed' | 'cha
 /** Compares the installer's fields and the rendered objects of a release that keeps its identity. */
 function assessUpdate(
   difference: ClusterDifference,
-  { oldRendering, newRendering, invalidPaths, warnings }: RenderedChange,
+  { oldRendering, newRendering, errors, warnings }: RenderedChange,
 ): AffectedCluster {
-  const releaseEffects = [...listChangeEffects(oldRendering, newRendering, invalidPaths)]
-  if (difference.losesNamespace) releaseEffects.unshift(namespacePrunedEffect)
+  const releaseEffects = assessChange({
+    runningRelease: oldRendering,
+    newRelease: newRendering,
+    route: 'direct',
+    addedErrors: errors,
+    losesNamespace: difference.losesNamespace,
+  })
   const rows = buildChangeRows(oldRendering, newRendering, releaseEffects)
   const allEffects = addInstallerEffects(releaseEffects, difference.installerReport)
 
   // If something is unknown, the title says so, unless a harmful effect is certain anyway.
   const unknownTitles = listUnknownTitles(difference)
-  const unknownTitle = hasHarmfulEffect(allEffects) ? undefined : unknownTitles[0]
+  const oldValuesNote = describeRejectedOldValues(oldRendering)
+  const oldValuesTitle = oldValuesNote === null ? undefined : 'Unknown: the old values are not what runs'
+  const unknownTitle = hasHarmfulEffect(allEffects) ? undefined : (unknownTitles[0] ?? oldValuesTitle)
   const title = unknownTitle ?? chooseTitleOfKnownEffects(difference, releaseEffects, rows)
 
   const notes = unknownTitles.filter((otherTitle) => otherTitle !== title)
+  if (oldValuesNote !== null) notes.push(oldValuesNote)
   // `isInstallerFound` is null if we cannot tell, which needs no note.
   if (difference.latestSnapshot.isInstallerFound === false)
     notes.push('We did not find what installs it. The effects apply if it runs.')
+  if (releaseEffects.some(({ name }) => name === 'value-invalid'))
+    notes.push(...errors.map(({ message }) => message))
   notes.push(...warnings.map(formatWarning))
 
   return {
     ...createEmptyAssessment(difference),
     change: getUpdateKind(difference),
-    ...(isUpgradeUnchecked(oldRendering, newRendering) && { mayHaveUnknownEffects: true }),
+    ...(mayEffectsBeIncomplete(oldRendering, newRendering) && { mayHaveUnknownEffects: true }),
     uncheckedVersionNotes: describeUncheckedVersions(oldRendering, newRendering),
     effects: allEffects,
     changedValues: rows,

@@ -1,5 +1,6 @@
 import {
-  listChangeEffects,
+  assessChange,
+  estimateRunningRelease,
   releaseReplacedEffect,
   type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
@@ -56,17 +57,20 @@ async function answerChange(request: ChangeRequest): Promise<object> {
 
   // A version such as `v0.30.3` serves as the minor 0.30, because its patch number is ignored in comparisons.
   const firstInstalledMinor = from.created === null ? null : stripVersionPrefix(from.created)
-  const runningRelease = {
-    ...renderWithCache(runningChart, runningValues.values),
-    firstInstalledMinor,
-  }
+  const runningRelease = estimateRunningRelease(
+    { ...renderWithCache(runningChart, runningValues.values), firstInstalledMinor },
+    newValues.values,
+    (values) => renderWithCache(runningChart, values),
+  )
   const newRelease = renderWithCache(newChart, newValues.values)
   // The effects depend on which settings the change makes invalid.
-  const invalidPaths = findNewlyInvalidPaths(
+  const addedErrors = findAddedErrors(
     { release: runningRelease, chart: runningChart },
     { release: newRelease, chart: newChart },
   )
-  return { effects: listChangeEffects(runningRelease, newRelease, invalidPaths).map(toEffectJson) }
+  return {
+    effects: assessChange({ runningRelease, newRelease, route: 'direct', addedErrors }).map(toEffectJson),
+  }
 }
 
 interface RenderedSide {
@@ -74,8 +78,8 @@ interface RenderedSide {
   readonly chart: LoadedChart
 }
 
-/** Lints both sides, and returns the paths of the errors that only the new side has. */
-function findNewlyInvalidPaths(runningSide: RenderedSide, newSide: RenderedSide) {
+/** Lints both sides, and returns the errors that only the new side has. */
+function findAddedErrors(runningSide: RenderedSide, newSide: RenderedSide) {
   const lintInput = {
     // A request says nothing about the host cluster, so the rules get the defaults.
     config: defaultConfig,
@@ -85,9 +89,7 @@ function findNewlyInvalidPaths(runningSide: RenderedSide, newSide: RenderedSide)
     // The rules run with the same options as in the other commands.
     getLintEnvironment: createCliDeriveOptions,
   }
-  const { errors } = collectAddedFindings(lintInput, newSide.release)
-  // The first path of a finding is its most relevant one.
-  return errors.flatMap(({ paths }) => paths.slice(0, 1))
+  return collectAddedFindings(lintInput, newSide.release).errors
 }
 
 const identityFields = ['name', 'namespace', 'storageNamespace'] as const

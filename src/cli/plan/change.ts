@@ -4,7 +4,7 @@ import {
   type ChangedValueRow,
   type ChangeEffect,
   compareValues,
-  combineEffectsOfUpgradePath,
+  assessChange,
   buildChangeRows,
   listSkippedMinorEffects,
   type RenderedRelease,
@@ -15,7 +15,7 @@ import { type PlanReportWarning, type Plan, type PlanInput, buildPlan } from '..
 import {
   type ChangedFile,
   compareInstallers,
-  mergeValuesThatFluxPreserves,
+  mergePreservedValues,
   type InstallerReport,
   isHarmful,
   listInstallerFieldEffects,
@@ -108,7 +108,7 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedUpgrade>
   const { before, after } = readInstallerInputs(change)
   const installerReport = compareInstallers(before, after)
   // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
-  const newValues = mergeValuesThatFluxPreserves(before, after)
+  const newValues = mergePreservedValues(before, after)
   const { newRelease, requiredMigrations } = renderNewValues(change, newValues)
   // The new files can do harm even if the chart and the values are fine. They may lack the Namespace, so that
   // Flux deletes it. Or they may change a field of the installer in a harmful way.
@@ -204,11 +204,14 @@ function createLintEnvironmentGetter(
  */
 function listAllEffects(change: LoadedChange, { plan, newRelease }: PlannedUpgrade): readonly ChangeEffect[] {
   const { runningRelease } = change
-  // The first path of a finding is its most relevant one.
-  const invalidPaths = plan.findings.errors.flatMap(({ paths }) => paths.slice(0, 1))
   return [
-    ...listNamespaceLossEffects(change),
-    ...combineEffectsOfUpgradePath(runningRelease, plan.intermediateUpgrades, newRelease, invalidPaths),
+    ...assessChange({
+      runningRelease,
+      newRelease,
+      route: plan.intermediateUpgrades,
+      addedErrors: plan.findings.errors,
+      losesNamespace: listNamespaceLossEffects(change).length > 0,
+    }),
     ...listSkippedMinorEffects(runningRelease, newRelease),
   ]
 }

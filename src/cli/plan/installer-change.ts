@@ -47,8 +47,6 @@ function classifyChartVersion(side: LoadedChange['runningSide']): 'exact' | 'ran
   return side.declaredChart === null ? 'none' : 'range'
 }
 
-const defaultTimeoutMinutes = 10
-
 /** Completes the installer of the change with what the new side says about it. */
 export function completeInstallerDetails(change: LoadedChange): PlanInput['installer'] {
   const { installer, newSideAsWritten: newSide } = change
@@ -56,10 +54,7 @@ export function completeInstallerDetails(change: LoadedChange): PlanInput['insta
     ...installer,
     chartFolder: findWrapperChartFolder(change),
     isAutomatic: installer.isAutomatic ?? newSide.installer?.isAutomatic,
-    timeoutMinutes: Math.max(
-      installer.timeoutMinutes ?? defaultTimeoutMinutes,
-      newSide.installer?.timeoutMinutes ?? defaultTimeoutMinutes,
-    ),
+    timeoutMinutes: (newSide.installer ?? installer).timeoutMinutes,
   }
   if (newSide.hasUnknownInputs) details = { ...details, areInputsKnown: false }
   const hasVersionRange = newSide.installer !== null && classifyChartVersion(newSide) === 'range'

@@ -1,4 +1,4 @@
-import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
+import { estimateRunningRelease, type RenderedRelease } from '../../core/cluster/changes/index.ts'
 import type { TeamConfig } from '../../core/checks/team/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
@@ -39,7 +39,7 @@ import { describeMissingPackages } from './missing-packages.ts'
 // 2. Read the files of both sides.
 // 3. Load the chart of each side.
 // 4. Decide the release name, the host cluster and the installer.
-// 5. Render the running side, which its chart must accept.
+// 5. Render the running side. If its chart rejects it, say so, and estimate what runs.
 //
 // A `PlanSide` is an `ImportedRelease` with one more field: `sources`, the files from which it was imported.
 
@@ -127,17 +127,19 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
     team,
   })
 
-  const runningRelease = {
+  const oldRelease = {
     ...environment.render(runningChart, runningSide.values),
     // `--created` is the chart version with which the release was first installed.
     firstInstalledMinor: options.created ?? null,
   }
-  if (runningRelease.helmRejections.length > 0) {
+  if (oldRelease.helmRejections.length > 0) {
     const fileNames = (options.from ?? []).map(getInputName).join(', ')
-    io.err(explainRejectedRunningFile(fileNames, runningRelease))
+    io.err(explainRejectedRunningFile(fileNames, oldRelease))
     for (const note of describeVersionsFromComments(sides.versionsFromComments)) io.err(`${note}\n`)
-    return null
   }
+  const runningRelease = estimateRunningRelease(oldRelease, newSideWithSetFlags.values, (values) =>
+    environment.render(runningChart, values),
+  )
   return {
     options,
     team,

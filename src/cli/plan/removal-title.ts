@@ -2,13 +2,22 @@ import { installerSupportById } from '../../core/exchange/installers/index.ts'
 import type { ClusterDifference } from '../../repositories/index.ts'
 
 /**
+ * Checks for a plain values file that the installers beside it do not read. A HelmRelease or Application is
+ * never known to be unused: its root may be created elsewhere, for example by Terraform.
+ */
+export function isUnusedValuesFile({
+  isInstallerFound,
+  identity,
+}: ClusterDifference['latestSnapshot']): boolean {
+  return isInstallerFound === false && identity.tool === undefined
+}
+
+/**
  * Says what happens to a virtual cluster whose files are removed from the repository. That depends on its
  * installer, and on settings that protect it from deletion.
  */
 export function describeRemoval({ latestSnapshot: removedRelease, removal }: ClusterDifference): string {
-  // Only `false` means that we have searched for an installer without finding one.
-  const isInstallerUnknown = removedRelease.isInstallerFound === false
-  if (isInstallerUnknown) return 'Its file is removed. We did not find what installed it'
+  if (isUnusedValuesFile(removedRelease)) return 'Its file is removed. We did not find what installed it'
   if (removal) return describeGitOpsRemoval(removal)
 
   const installerId = removedRelease.identity.tool

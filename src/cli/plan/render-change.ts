@@ -1,5 +1,5 @@
-import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
-import { type Config, defaultConfig, type LoadedChart, type Path } from '../../core/index.ts'
+import { estimateRunningRelease, type RenderedRelease } from '../../core/cluster/changes/index.ts'
+import { defaultConfig, type Finding, type JsonObject } from '../../core/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   collectAddedFindings,
@@ -14,8 +14,7 @@ import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 export interface RenderedChange {
   readonly oldRendering: RenderedRelease
   readonly newRendering: RenderedRelease
-  /** The paths of values that have errors only after the change. */
-  readonly invalidPaths: readonly Path[]
+  readonly errors: readonly Finding[]
   readonly warnings: readonly PlanReportWarning[]
 }
 
@@ -42,13 +41,17 @@ export async function renderChange(
     ...defaultConfig,
     release: { ...defaultConfig.release, ...newRelease.release, isUpgrade: true },
   }
-  const oldRendering = renderReleaseWithExactChart(config, oldChart, oldRelease.values, nodeJsEncodings)
+  const renderOld = (values: JsonObject): RenderedRelease =>
+    renderReleaseWithExactChart(config, oldChart, values, nodeJsEncodings)
+  const oldRendering = estimateRunningRelease(renderOld(oldRelease.values), newRelease.values, renderOld)
   const newRendering = renderReleaseWithExactChart(config, newChart, newRelease.values, nodeJsEncodings)
-  const { invalidPaths, warnings } = lintChange(config, oldRendering, newRendering, {
-    ...newChart,
-    runningChart: oldChart,
-  })
-  return { oldRendering, newRendering, warnings, invalidPaths }
+  const lintInput = {
+    config,
+    runningRelease: oldRendering,
+    chart: { ...newChart, runningChart: oldChart },
+    getLintEnvironment: createCliDeriveOptions,
+  }
+  return { oldRendering, newRendering, ...collectAddedFindings(lintInput, newRendering) }
 }
 
 /**
@@ -74,29 +77,6 @@ function getChartVersion({
 }
 
 /**
- * Returns the errors and warnings that the change adds: the new rendering has them, but the old one does not.
- * @param config provides the name and namespace of the release
- * @param chart the new chart, with the old one as its `runningChart`
- */
-function lintChange(
-  config: Config,
-  oldRendering: RenderedRelease,
-  newRendering: RenderedRelease,
-  chart: LoadedChart,
-): Pick<RenderedChange, 'invalidPaths' | 'warnings'> {
-  const lintInput = {
-    config,
-    runningRelease: oldRendering,
-    chart,
-    getLintEnvironment: createCliDeriveOptions,
-  }
-  const { errors, warnings } = collectAddedFindings(lintInput, newRendering)
-  // The first path of a finding is its most relevant one.
-  const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
-  return { invalidPaths, warnings }
-}
-
-/**
  * Renders a single release, by using it as both sides of a change. Returns null if its chart is not available
  * or rejects its values.
  */
@@ -106,6 +86,6 @@ export async function renderSingleRelease(
 ): Promise<RenderedRelease | null> {
   const renderedChange = await renderChange(release, release, fallbackChartVersion)
   if (!renderedChange) return null
-  const isAcceptedByChart = renderedChange.oldRendering.helmRejections.length === 0
+  const isAcceptedByChart = !renderedChange.oldRendering.rejectedOriginal
   return isAcceptedByChart ? renderedChange.oldRendering : null
 }

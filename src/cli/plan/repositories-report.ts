@@ -162,7 +162,7 @@ function formatChangedSettings(style: ReportStyle, clusters: readonly AffectedCl
   return style.wrapChangedSettings(formatList(style, items))
 }
 
-function describeChangedValue({ path, before, after, explanation }: ChangedValueRow): string {
+export function describeChangedValue({ path, before, after, explanation }: ChangedValueRow): string {
   // A change without a path is about the version of vCluster.
   const subject = path ? formatPath(path) : 'vCluster'
   const changeText = `${subject}: ${before} -> ${after}`

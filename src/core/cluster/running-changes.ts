@@ -1,11 +1,12 @@
 import { t } from '../../i18n/index.ts'
-import { type ChangeAnalysis, listChangeEffects } from './changes/effects.ts'
-import type { ChangeEffect, WorstEffectTexts } from './changes/effect.ts'
+import { assessChange } from './changes/assess.ts'
+import type { ChangeAnalysis } from './changes/effects.ts'
+import { estimateRunningRelease } from './changes/rejected-values.ts'
+import type { WorstEffectTexts } from './changes/effect.ts'
 import { countUpgrades, buildChangeHeadline } from './changes/headline.ts'
 import { buildChangeRows } from './changes/rows.ts'
 import type { RenderedRelease } from './changes/rendered-release.ts'
 import {
-  combineEffectsOfUpgradePath,
   type UpgradeCharts,
   type IntermediateUpgrade,
   buildIntermediateCacheKey,
@@ -109,13 +110,14 @@ export function analyseRunningChanges(
   const { deploymentMode } = newRelease
   if (runningRelease.deploymentMode !== deploymentMode) runningRelease = { ...runningRelease, deploymentMode }
 
-  const effects = followsUpgradePlan
-    ? listStepwiseUpgradeEffects(
+  const route = followsUpgradePlan
+    ? getIntermediateUpgrades(
         runningRelease,
         newRelease,
         buildUpgradeCharts(config, loadedChart, newRelease, fastEncodings),
       )
-    : listChangeEffects(runningRelease, newRelease)
+    : 'direct'
+  const effects = assessChange({ runningRelease, newRelease, route })
   // The impact is unknown if we have only a part of the running or the new values. For example, a shared link
   // leaves out secrets.
   const hasMissingValues = isChangeImpactUnknown(config)
@@ -160,13 +162,16 @@ function getRunningRelease(
   const runningConfig = {
     ...overridePatchChoice(config, 'running'),
     chart: runningMinor,
-    overrides: runningValues,
   }
-  const release = {
-    ...renderReleaseForComparison(runningConfig, runningChart, fastEncodings),
-    firstInstalledMinor,
-  }
-  runningReleaseCache.set(previous, { config, release })
+  const render = (overrides: JsonObject): RenderedRelease =>
+    renderReleaseForComparison({ ...runningConfig, overrides }, runningChart, fastEncodings)
+  const release = estimateRunningRelease(
+    { ...render(runningValues), firstInstalledMinor },
+    config.overrides,
+    render,
+  )
+  // An estimate depends on the new values.
+  if (!release.rejectedOriginal) runningReleaseCache.set(previous, { config, release })
   return release
 }
 
@@ -194,18 +199,17 @@ const upgradeCache = new WeakMap<
   { readonly key: string; readonly upgrades: readonly IntermediateUpgrade[] }
 >()
 
-/** Lists the combined effects of upgrading one minor version at a time, as the upgrade plan does. */
-function listStepwiseUpgradeEffects(
+function getIntermediateUpgrades(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
   charts: UpgradeCharts,
-): readonly ChangeEffect[] {
+): readonly IntermediateUpgrade[] {
   const key = buildIntermediateCacheKey(newRelease)
   const cached = upgradeCache.get(runningRelease)
   const upgrades =
     cached?.key === key ? cached.upgrades : planIntermediateUpgrades(runningRelease, newRelease, charts)
   upgradeCache.set(runningRelease, { key, upgrades })
-  return combineEffectsOfUpgradePath(runningRelease, upgrades, newRelease)
+  return upgrades
 }
 
 /**
@@ -221,7 +225,7 @@ function createWorstEffectDescriber(
     // We may know only a part of the old or new values. An error that we find in that part is still an error,
     // but a milder result could be wrong.
     const hasError = effects.some(({ severity }) => severity === 'error')
-    if (hasMissingValues && !hasError) {
+    if ((hasMissingValues || runningRelease.rejectedOriginal) && !hasError) {
       return {
         title: t`The effect on the running cluster is unknown.`,
         shortTitle: t`Effect unknown`,

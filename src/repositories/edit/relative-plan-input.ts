@@ -1,6 +1,6 @@
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
 import { loadChartOfMinor } from '../../core/chart/load-version.ts'
-import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
+import { buildPreviousRelease, estimateRunningRelease } from '../../core/cluster/changes/index.ts'
 import { getCatalogOfExactVersion, isLaterPatchOfSameMinor, type JsonObject } from '../../core/index.ts'
 import { type PlanInput, renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
 import type { ClusterWithRelease } from './relatives.ts'
@@ -45,7 +45,8 @@ export async function buildRelativeInput(
     text: '',
     cluster: { ...editedClusterInput.config.cluster, previous },
   }
-  const runningRelease = renderReleaseWithExactChart(config, runningChart, importedRelease.values)
+  const renderOld = (values: JsonObject) => renderReleaseWithExactChart(config, runningChart, values)
+  const runningRelease = estimateRunningRelease(renderOld(importedRelease.values), overrides, renderOld)
   const newRelease = renderReleaseWithExactChart(config, newChart, overrides)
   // A name or namespace that the relative's files lack was taken from the form. It is marked as assumed, so
   // that commands show a placeholder instead.

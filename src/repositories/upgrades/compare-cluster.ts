@@ -87,10 +87,16 @@ export function compareClusterSnapshots(
   const losesInstaller = before.isInstallerFound === true && after.isInstallerFound === false
   if (losesInstaller) return [reportRemovedCluster(before, uncertainty)]
   const gainsInstaller = before.isInstallerFound === false && after.isInstallerFound === true
-  if (gainsInstaller) return [reportAddedCluster(after, uncertainty)]
+  // But a root that we did not find may have applied its HelmRelease or Application already.
+  const mayHaveRun = before.identity.tool === 'flux' || before.identity.tool === 'argo-cd'
+  const identityChanges = compareIdentities(before.identity, after.identity)
+  const mayBeUpdate =
+    mayHaveRun &&
+    identityChanges.length === 0 &&
+    (!haveSameSettings(before, after) || isNamespacePruned(before, after))
+  if (gainsInstaller && !mayBeUpdate) return [reportAddedCluster(after, uncertainty)]
 
   // 3. With another name, namespace or host cluster, the installer creates a different release.
-  const identityChanges = compareIdentities(before.identity, after.identity)
   if (identityChanges.length > 0) return reportReplacement(before, after, identityChanges)
 
   // 4. The release stays, and may be updated.
@@ -147,6 +153,10 @@ function createEmptyChange(latestSnapshot: ClusterSnapshot): ClusterChange {
   }
 }
 
+function haveSameSettings(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
+  return before.version === after.version && isSameJson(before.values, after.values)
+}
+
 /** Compares two snapshots of the same release. Returns null if nothing changes. */
 function reportUpdate(
   before: ClusterSnapshot,
@@ -154,7 +164,7 @@ function reportUpdate(
   { hasChangedGapInFile }: GapUncertainty,
   predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
 ): ClusterChange | null {
-  const hasSameSettings = before.version === after.version && isSameJson(before.values, after.values)
+  const hasSameSettings = haveSameSettings(before, after)
   const changedEncryptedNames = listChangedEncryptedNames(before, after)
 
   const unknownReasons: UnknownReason[] = []
@@ -187,8 +197,6 @@ function reportUpdate(
  * Checks whether the cluster's Namespace is removed from Git, and Flux or Argo CD will therefore delete it.
  */
 function isNamespacePruned(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
-  const hadNoInstaller = before.isInstallerFound === false
-  if (hadNoInstaller) return false
   // `isNamespacePrunable` has three values:
   // - true: the Namespace is in Git, and removing it there would delete it.
   // - false: the Namespace is in Git, but removing it there would not delete it.

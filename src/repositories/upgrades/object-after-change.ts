@@ -23,7 +23,8 @@ export function findObjectAfterChange(
 
   // The object installs no virtual cluster any more. It may still exist, so we look into its file.
   const newContent = findObjectInSourceFile(object, newSnapshot)
-  if (!newContent || isNoLongerApplied(object, newSnapshot)) return null
+  const hadKnownRoot = cluster.isInstallerFound !== false
+  if (!newContent || (hadKnownRoot && isNoLongerApplied(object, newSnapshot))) return null
 
   // If the object is unchanged in its file, `object` is more exact, because it includes the patches of
   // overlays.

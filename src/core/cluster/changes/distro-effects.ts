@@ -1,5 +1,5 @@
 import { isStoreInsideControlPlane } from '../topology/data-location.ts'
-import { resolveDistro } from '../topology/distro.ts'
+import { listEnabledDistros, resolveDistro } from '../topology/distro.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import { getChartMinorNumber, type RenderedRelease } from './rendered-release.ts'
@@ -44,5 +44,8 @@ export function listDistroChangeEffects(
 }
 
 export function getReleaseDistro(release: RenderedRelease): ReturnType<typeof resolveDistro> {
-  return resolveDistro(release.effectiveValues, getChartMinorNumber(release))
+  // If a chart has rejected k3s or k0s, the upgrade to it has failed, and that distribution still runs.
+  const rejectedValues = release.rejectedOriginal?.overrides
+  const formerDistro = rejectedValues && listEnabledDistros(rejectedValues).find((distro) => distro !== 'k8s')
+  return formerDistro ?? resolveDistro(release.effectiveValues, getChartMinorNumber(release))
 }

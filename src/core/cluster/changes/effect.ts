@@ -20,6 +20,8 @@ export interface ChangeEffect {
   readonly fallbackSectionPath?: Path
   /** Missing if the effect concerns the control plane. */
   readonly affectedComponent?: 'etcd'
+  /** Only the team's rules forbid the value, so deploying it would work. */
+  readonly isTeamRule?: true
 }
 
 /** The worst effect of the whole change: as a sentence, and in a few words for lists. */

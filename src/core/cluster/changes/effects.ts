@@ -115,7 +115,7 @@ function listInvalidValueEffects(
 
 /** Checks whether both releases have the same values and manifests. */
 export function isSameRenderedRelease(from: RenderedRelease, to: RenderedRelease): boolean {
-  if (!isSameJson(from.effectiveValues, to.effectiveValues)) return false
+  if (!isSameJson((from.rejectedOriginal ?? from).effectiveValues, to.effectiveValues)) return false
   const oldObjects = from.manifests.map(({ object }) => object)
   const newObjects = to.manifests.map(({ object }) => object)
   return isSameJson(oldObjects, newObjects)

@@ -152,12 +152,15 @@ export function findSeriousConsequenceTitle(
 
 export function formatEffectGroupTitle(group: EffectGroup, effects: readonly ChangeEffect[]): string {
   if (group === damageGroup) return t`Revert`
+  if (group === rejectedGroup && breaksOnlyTeamRules(effects)) return t`Breaks a team rule`
   if (group === rejectedGroup) return canApplyManually(effects) ? t`Manual steps` : t`Rejected`
   return group === 'restarts' ? t`Restarts` : t`Immediately`
 }
 
 /** Returns the note that is shown once for a group, or '' if it has none. */
 export function formatEffectGroupNote(group: EffectGroup, effects: readonly ChangeEffect[]): string {
+  if (group === rejectedGroup && breaksOnlyTeamRules(effects))
+    return t`Helm does not check team rules, so this change takes effect if it is deployed.`
   if (group === rejectedGroup && canApplyManually(effects)) {
     return t`Without the steps of the plan, the upgrade is rejected halfway.`
   }
@@ -183,7 +186,13 @@ function describeDamage(
   }
 }
 
+function breaksOnlyTeamRules(effects: readonly ChangeEffect[]): boolean {
+  const rejections = effects.filter(({ name }) => getEffectGroup(name) === rejectedGroup)
+  return rejections.length > 0 && rejections.every(({ isTeamRule }) => isTeamRule)
+}
+
 function describeRejections(rejectedCount: number, effects: readonly ChangeEffect[]): string {
+  if (breaksOnlyTeamRules(effects)) return t`Breaks a team rule`
   if (canApplyManually(effects)) {
     return rejectedCount === 1
       ? t`One change needs manual steps`

@@ -22,7 +22,9 @@ export {
 export { listChangedDefaults, describeSettingMove, type ChangedValueRow, buildChangeRows } from './rows.ts'
 export { type UpgradeWorkaround, findUpgradeWorkaround } from './corrections.ts'
 export { buildPreviousRelease } from './previous.ts'
-export { migrateOlderOverrides, combineEffectsOfUpgradePath } from './intermediate.ts'
+export { migrateOlderOverrides } from './intermediate.ts'
+export { assessChange } from './assess.ts'
+export { describeRejectedOldValues, estimateRunningRelease } from './rejected-values.ts'
 export { isEtcdTooOld, listSkippedMinorEffects } from './versions.ts'
 export { getChartMinor, type RenderedRelease } from './rendered-release.ts'
 export {
@@ -30,6 +32,7 @@ export {
   findUncheckedVersions,
   getExactReleaseNotesUrl,
   isUpgradeUnchecked,
+  mayEffectsBeIncomplete,
 } from './unchecked-versions.ts'
 export { buildKubernetesVersionEdit } from './kubernetes-upgrade-path.ts'
 export { findDataLocation } from '../topology/data-location.ts'

@@ -25,6 +25,8 @@ export interface RenderedRelease {
   /** Empty if the chart rejects the values. */
   readonly manifests: readonly Manifest[]
   readonly helmRejections: readonly HelmRejection[]
+  /** Set if this release only estimates what runs, because the chart rejects the old values as written. */
+  readonly rejectedOriginal?: RenderedRelease
   readonly topology: Topology
   /** Missing if the control plane runs as pods. */
   readonly deploymentMode?: DeploymentMode | undefined

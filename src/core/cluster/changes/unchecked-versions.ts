@@ -21,6 +21,11 @@ export function isUpgradeUnchecked(from: RenderedRelease, to: RenderedRelease): 
   return changesVersion && [from, to].map(getChartMinor).some(isNewerThanRules)
 }
 
+/** Checks whether a change can do more than its effects say. */
+export function mayEffectsBeIncomplete(from: RenderedRelease, to: RenderedRelease): boolean {
+  return from.rejectedOriginal !== undefined || isUpgradeUnchecked(from, to)
+}
+
 export function listUncheckedUpgradeEffects(
   from: RenderedRelease,
   to: RenderedRelease,

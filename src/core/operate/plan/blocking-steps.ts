@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
 import { type ChangeEffect, summariseEffect } from '../../cluster/changes/effect.ts'
 import { type RenderedRelease, getChartMinor } from '../../cluster/changes/rendered-release.ts'
+import { describeRejectedOldValues } from '../../cluster/changes/rejected-values.ts'
 import { runbookBlock } from '../runbook/write.ts'
 import type { PlanStep } from './input.ts'
 
@@ -14,6 +15,17 @@ export const buildRejectedValuesStep = ({ helmRejections }: RenderedRelease): Pl
   title: t`Fix the values that Helm rejects`,
   blocks: runbookBlock.list(helmRejections.map(({ message }) => message)),
 })
+
+/** Returns null if the chart accepts the old values. */
+export function buildRejectedOldValuesStep(runningRelease: RenderedRelease): PlanStep | null {
+  const text = describeRejectedOldValues(runningRelease)
+  if (text === null) return null
+  return {
+    id: 'find-running-values',
+    title: t`Find the values that run`,
+    blocks: [runbookBlock.warning(text), runbookBlock.text(t`A rollback needs those values too.`)],
+  }
+}
 
 /**
  * Returns the step for damage that is caused by a change in the user's other files, and not by the chart or

@@ -1,0 +1,43 @@
+import type { Finding } from '../../checks/engine/rule.ts'
+import { isSameJson } from '../../text/values/tree.ts'
+import { type ChangeEffect, namespacePrunedEffect } from './effect.ts'
+import { listChangeEffects } from './effects.ts'
+import { combineEffectsOfUpgradePath, type IntermediateUpgrade } from './intermediate.ts'
+import type { RenderedRelease } from './rendered-release.ts'
+
+// The assessment of a change that two files, two folders, a batch and the page share.
+
+interface ChangeToAssess {
+  /** The result of `estimateRunningRelease`. */
+  readonly runningRelease: RenderedRelease
+  readonly newRelease: RenderedRelease
+  /** A merged commit upgrades directly. A plan goes through these upgrades first. */
+  readonly route: 'direct' | readonly IntermediateUpgrade[]
+  /**
+   * The errors that only the new values have, under the team's rules if those apply. The page passes none,
+   * because its rules run afterwards, and it lists their findings beside the effects.
+   */
+  readonly addedErrors?: readonly Finding[]
+  readonly losesNamespace?: boolean | undefined
+}
+
+/** Lists the effects of a change, the worst first. */
+export function assessChange(change: ChangeToAssess): readonly ChangeEffect[] {
+  const { runningRelease, newRelease, route, addedErrors = [], losesNamespace } = change
+  // The first path of a finding is its most relevant one.
+  const invalidPaths = addedErrors.flatMap(({ paths }) => paths.slice(0, 1))
+  const effects =
+    route === 'direct'
+      ? listChangeEffects(runningRelease, newRelease, invalidPaths)
+      : combineEffectsOfUpgradePath(runningRelease, route, newRelease, invalidPaths)
+  return [
+    ...(losesNamespace ? [namespacePrunedEffect] : []),
+    ...effects.map((effect) => markTeamRule(effect, addedErrors)),
+  ]
+}
+
+function markTeamRule(effect: ChangeEffect, errors: readonly Finding[]): ChangeEffect {
+  if (effect.name !== 'value-invalid') return effect
+  const causes = errors.filter(({ paths }) => isSameJson(paths[0], effect.paths[0]))
+  return causes.every(({ teamName }) => teamName !== undefined) ? { ...effect, isTeamRule: true } : effect
+}
