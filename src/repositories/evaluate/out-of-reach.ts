@@ -9,8 +9,8 @@ import { isKind, isTemplateFile, type Repository } from './repository.ts'
 import { getStringOrEmpty } from './traced.ts'
 
 // A gap uses more files than those that can affect a virtual cluster: a root chart installs every
-// application, and a chart has a README. If a change connects such a file to vCluster, the file belongs to the
-// gap in the new version of the repository, so that the change is still reported.
+// application, and a chart has a README. If a change connects such a file to vCluster, the file belongs to
+// the gap in the new version of the repository, so that the change is still reported.
 
 const isMarkdown = (path: string): boolean => /\.md$/i.test(path)
 
@@ -93,7 +93,7 @@ function listPathsOfOtherApplication(folder: string, index: RepositoryReferenceI
   return isApplication && !files.some(mayReachVcluster) ? paths : []
 }
 
-/** Checks whether each object of a file is a HelmRelease or Application that names another published chart. */
+/** Checks whether a file has only HelmReleases and Applications of other published charts. */
 function hasOnlyOtherReleases(file: string, index: RepositoryReferenceIndex): boolean {
   const { repository } = index
   if (!repository.wereDocumentsRead(file) || !repository.isValidYaml(file)) return false
@@ -109,7 +109,7 @@ function hasOnlyOtherReleases(file: string, index: RepositoryReferenceIndex): bo
 /** Matches each use of `.Files`, unless it names files of another type, as in `.Files.Glob "*.json"`. */
 const markdownReadPattern = /\.Files\b(?!\.\w+ "[^"\n]{0,200}\.(?!md")\w+")/i
 
-/** Returns a function that checks whether a template or kustomization among `files` may read a Markdown file. */
+/** Returns a test of whether a template or kustomization among `files` may read a Markdown file. */
 function createMarkdownCheck(repository: Repository, files: readonly string[]): (file: string) => boolean {
   const mayTemplateRead = files.some(
     (file) => isTemplateFile(repository, file) && markdownReadPattern.test(repository.files.get(file) ?? ''),

@@ -1,4 +1,5 @@
 import type { RunningClusterHealth } from '../../core/cluster/host/running-outcomes.ts'
+import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import type { InstallerId } from '../../core/index.ts'
 import { defaultConfig } from '../../core/config.ts'
 import { type SupportStatus, getSupportStatus } from '../../core/chart/facts/support.ts'
@@ -247,7 +248,9 @@ function resolveNameAndVersion(
   { fallbackChartVersion, runningClusters = [] }: AssessmentOptions,
 ): ResolvedCluster {
   const { release, installer } = cluster.importedRelease
-  const name = release.name ?? installer?.name ?? guessClusterName(cluster.file.name)
+  // The chart cannot be rendered with a name such as `{{name}}-shop`.
+  const installerName = hasExternalPlaceholder(installer?.name ?? '') ? undefined : installer?.name
+  const name = release.name ?? installerName ?? guessClusterName(cluster.file.name)
   const namespace = release.namespace ?? null
   const runningChartVersion = findRunningCluster(runningClusters, { name, namespace })?.chart
   const versionOutsideFiles = runningChartVersion ?? fallbackChartVersion

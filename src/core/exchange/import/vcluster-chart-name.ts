@@ -17,7 +17,7 @@ const loftRepositoryPattern = /\bcharts\.loft\.sh\b/
 /** Matches `vcluster-0.36.1.tgz` and `vcluster-v0.36.1.tgz`. */
 const archiveNamePattern = /^(?<name>.*?)-v?(?<version>\d[\w.+-]*)\.tgz$/
 
-/** Tells whether a chart installs vCluster. A caller that has the repository also knows its wrapper charts. */
+/** Tells whether a chart installs vCluster. A caller with a repository also knows its wrapper charts. */
 export type ChartTest = (nameOrAddress: string) => boolean
 
 export function isVclusterChart(nameOrAddress: string): boolean {

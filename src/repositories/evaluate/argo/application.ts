@@ -237,7 +237,6 @@ function describeHelmRelease(context: SourceContext, origin: ChartOrigin): Trace
   const chartSource = toChartSource(context, origin)
   const mergedValues = mergeArgoHelmValues(chartSource, repository)
   const { name, namespace } = readArgoReleaseName(chartSource.fieldReaders)
-  const applicationName = getStringOrEmpty(application, metadataNamePath)
   const destinationServer = getTracedString(application, ['spec', 'destination', 'server'])?.value
   const destinationName = getTracedString(application, ['spec', 'destination', 'name'])?.value
   return {
@@ -248,8 +247,7 @@ function describeHelmRelease(context: SourceContext, origin: ChartOrigin): Trace
     ...mergedValues,
     file: application.location.file,
     installerObject: {
-      // The unfilled template of an ApplicationSet can have a name such as `{{name}}-shop`.
-      ...(!applicationName.includes('{{') && { name: applicationName }),
+      name: getStringOrEmpty(application, metadataNamePath),
       namespace: getTracedString(application, metadataNamespacePath)?.value ?? 'argocd',
     },
     hostCluster: destinationServer || destinationName || undefined,
