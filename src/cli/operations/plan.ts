@@ -1,5 +1,4 @@
-import { listSecrets } from '../../core/cluster/secrets/index.ts'
-import { findPrivateTextsNewToFile } from '../../core/cluster/secrets/by-origin/private-texts.ts'
+import { findPrivateTextsNewToFile, listSecrets } from '../../core/cluster/secrets/index.ts'
 import type { Catalog, JsonObject } from '../../core/index.ts'
 import type { ReadingIo } from '../command.ts'
 import { addsSecretToCommittableFile, createUpgradedFile } from '../../repositories/index.ts'
