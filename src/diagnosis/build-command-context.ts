@@ -1,6 +1,7 @@
 import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
 import type { ProblemInvestigation } from './case.ts'
 import { canShowRootCause } from './cause-proof.ts'
+import { identifyReleaseChart } from './causes/release-chart.ts'
 import type { CommandContext } from './command-context.ts'
 import { type PlaceholderValues, resolvePlaceholderValues } from './command-placeholders.ts'
 import { keepIfValidWord } from './command-words.ts'
@@ -64,6 +65,7 @@ export function resolvePlaceholdersForCause(
     evidence: hasSeveralClusters ? undefined : parsedText,
     values: input.values,
     chartVersion: input.chartVersion,
+    usesOtherChart: identifyReleaseChart(investigation) === 'other',
     settingPathInMessage: settingPath?.join('.'),
     valueOfCausingSetting: causeDetails.valueOfCausingSetting,
     unresolvedHostname: failedDnsLookup?.hostname,
@@ -100,6 +102,7 @@ export function buildCommandContext(
     hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
     kubeContext: chooseCommandTarget(investigation).kubeContext,
     isCauseProven: isProven,
+    isOwnChartProven: identifyReleaseChart(investigation) === 'vcluster',
     getRunbookSection: (sectionId) => buildRunbookSection(sectionId, investigation),
   }
 }

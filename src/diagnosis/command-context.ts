@@ -54,6 +54,8 @@ export interface CommandContext extends DiagnosedInstallation {
    * change the cluster.
    */
   readonly isCauseProven: boolean
+  /** The release is known to use vCluster's own chart, so steps may include Helm commands that change it. */
+  readonly isOwnChartProven: boolean
   /** Returns a section of this cluster's runbook; empty if its values are unknown. */
   readonly getRunbookSection: (sectionId: 'back-up' | 'restore') => readonly RunbookBlock[]
 }

@@ -68,6 +68,8 @@ export interface PlaceholderSources {
   /** The user's Helm values. */
   readonly values?: JsonObject | null
   readonly chartVersion?: string | undefined
+  /** The release uses another chart, so a chart version in the output may not be that of vCluster. */
+  readonly usesOtherChart?: boolean
   /** The path of the setting that the error message names. */
   readonly settingPathInMessage?: string | undefined
   /** The value of the setting that causes the fault. That need not be the setting in the error message. */
@@ -172,16 +174,20 @@ function findMentionedObject(line: string): string | undefined {
   return keepIfValidWord('object', `${mention['kind']}/${mention['name']}`)
 }
 
-/** Matches `vcluster-0.36.1` and `vcluster@0.36.1-rc.1`. */
+/** Matches `vcluster-0.36.1` and `vcluster@0.36.1-rc.1`, but not `acme-vcluster-1.0.0`. */
 const chartVersionPattern =
-  /\bvcluster[@-]v?(?<version>\d+\.\d+\.\d+(?:-(?:alpha|beta|rc|next)\.\d+)?)(?![\w-]|\.\d)/g
+  /(?<![\w-])vcluster[@-]v?(?<version>\d+\.\d+\.\d+(?:-(?:alpha|beta|rc|next)\.\d+)?)(?![\w-]|\.\d)/g
 
 /**
  * Returns the chart version that the user gave, or else the one in the output, if all mentions there agree.
  */
-function findChartVersion({ chartVersion, evidence }: PlaceholderSources): string | undefined {
+function findChartVersion({
+  chartVersion,
+  evidence,
+  usesOtherChart,
+}: PlaceholderSources): string | undefined {
   const givenVersion = keepIfValidWord('version', chartVersion)
-  if (givenVersion !== undefined) return givenVersion
+  if (givenVersion !== undefined || usesOtherChart) return givenVersion
   const versions = new Set<string | undefined>()
   for (const line of evidence?.allLines ?? []) {
     for (const match of line.matchAll(chartVersionPattern)) versions.add(match.groups?.['version'])

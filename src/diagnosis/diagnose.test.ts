@@ -324,7 +324,7 @@ describe('the chart version of a repair', () => {
   const release = { name: 'data', namespace: 'tenants' }
 
   test.each([undefined, '0.28', '0.28.x'])('is looked up first if it is %s', (chartVersion) => {
-    expect(commandsOf(answerTo(text, { release, chartVersion })).slice(-2)).toEqual([
+    expect(commandsOf(answerTo(text, { release, chartVersion, values: {} })).slice(-2)).toEqual([
       'helm history data --namespace=tenants',
       expect.stringMatching(/^helm upgrade data vcluster --version=VERSION /),
     ])

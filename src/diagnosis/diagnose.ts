@@ -68,7 +68,7 @@ function parseOutputWithClusters(input: DiagnosisInput): OutputWithClusters {
     knownClusters = addRequestedCluster(clustersNamedInText, requestedCluster, evidence)
     evidence = removeOtherClusters(evidence, knownClusters, requestedCluster)
   }
-  const deploymentMode = findDeploymentMode(input.values, evidence, clustersNamedInText)
+  const deploymentMode = findDeploymentMode(input, evidence, clustersNamedInText)
   return { evidence, clustersNamedInText, knownClusters, requestedCluster, deploymentMode }
 }
 

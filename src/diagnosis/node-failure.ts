@@ -93,8 +93,7 @@ export function findFailedNode(investigation: ProblemInvestigation): FailedNode 
  * unknown replica counts as the first.
  */
 function getSimulatedNodeName(replica: PastedObject | undefined): string {
-  // We assume at most ten replicas, so the index is the last character of the name.
-  const replicaIndex = Number(replica?.name.at(-1) ?? 0)
+  const replicaIndex = Number(replica?.name.split('-').at(-1) ?? 0)
   return String(replicaIndex + 1)
 }
 

@@ -1,7 +1,7 @@
 import { getInstallerOperations } from '../core/exchange/installers/index.ts'
 import { standaloneDataFolder } from '../core/exchange/installers/standalone/commands.ts'
 import { isGitOps } from '../core/exchange/installers/tools.ts'
-import { isUndoneByGitOps } from '../core/exchange/installers/shared/operations.ts'
+import { buildDeployItYourselfStep, isUndoneByGitOps } from '../core/exchange/installers/shared/operations.ts'
 import { t, translate } from '../i18n/index.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
 import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
@@ -14,7 +14,7 @@ import { applyValuesPseudoCommand, hasKnownChartVersion } from './template-words
 // Turns the repair steps for the cause of a known error into instructions for the user. A step comes from the
 // symptom tables, and has command templates. An instruction has real commands for the user's installation.
 //
-// 1. Each step is expanded to one or more instructions.
+// 1. Each step is expanded to one or more instructions. Helm changes only a release of vCluster's own chart.
 // 2. If a command needs an unknown chart version, an instruction to look it up is inserted.
 // 3. If Flux or Argo CD would undo a command, instructions to pause and resume that installer are added.
 //
@@ -56,7 +56,10 @@ export function buildRepairInstructions(
   commandContext: CommandContext,
 ): readonly FormattedInstruction[] {
   const repairContext = buildRepairContext(steps, commandContext)
-  const instructions = insertVersionLookup(expandSteps(steps, repairContext), repairContext)
+  const expanded = expandSteps(steps, repairContext)
+  const instructions = commandContext.isOwnChartProven
+    ? insertVersionLookup(expanded, repairContext)
+    : expanded.map(leaveReleaseToUser)
   return wrapInGitOpsPause(instructions, repairContext).map(formatInstruction)
 }
 
@@ -171,8 +174,9 @@ function introduceWithStepText(
   { installer }: CommandContext,
 ): Instruction {
   // For Flux and Argo CD, the instruction's own text asks for manual work, such as "Commit the changed
-  // values.", so that text is kept. For other installers, the command says enough.
-  const text = isGitOps(installer) ? `${stepText} ${firstInstruction.text}` : stepText
+  // values.", so that text is kept. For other installers, a command says enough.
+  const needsOwnText = isGitOps(installer) || firstInstruction.commands.length === 0
+  const text = needsOwnText ? `${stepText} ${firstInstruction.text}` : stepText
   return { text, commands: firstInstruction.commands }
 }
 
@@ -216,10 +220,7 @@ function insertVersionLookup(
   commandContext: CommandContext,
 ): readonly Instruction[] {
   const upgradeIndex = instructions.findIndex(({ commands }) => commands.some(installsChart))
-  // A wrapper chart is the user's own chart with vCluster as a dependency, so its files already fix the
-  // version.
-  const isWrapperChart = commandContext.installer.wrapper !== undefined
-  if (upgradeIndex < 0 || hasKnownChartVersion(commandContext.names) || isWrapperChart) return instructions
+  if (upgradeIndex < 0 || hasKnownChartVersion(commandContext.names)) return instructions
   // Source for Docker: loft-sh/vcluster cmd/vcluster/cmd/version.go.
   const lookupTemplate =
     commandContext.deploymentMode === 'docker'
@@ -230,6 +231,20 @@ function insertVersionLookup(
     commands: [buildCommandForInstallation(lookupTemplate, commandContext)],
   }
   return [...instructions.slice(0, upgradeIndex), lookup, ...instructions.slice(upgradeIndex)]
+}
+
+/** Removes the commands that change a Helm release from an instruction. */
+function leaveReleaseToUser(instruction: Instruction): Instruction {
+  const { text, commands } = instruction
+  return {
+    ...instruction,
+    text: commands.some(installsChart) ? joinSentences([text, buildDeployItYourselfStep().text]) : text,
+    commands: commands.filter((command) => !installsChart(command) && !changesHelmRelease(command)),
+  }
+}
+
+function changesHelmRelease({ programCalls }: PrintedCommand): boolean {
+  return programCalls.some(({ program, changeScope }) => program === 'helm' && changeScope === 'cluster')
 }
 
 function installsChart({ programCalls }: PrintedCommand): boolean {

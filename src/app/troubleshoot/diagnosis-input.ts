@@ -33,6 +33,9 @@ export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: U
   const runningMinor = runningRelease?.chart ?? formMinor
   const canUseView = hasValuesFile && areOutputsReady && runningMinor === formMinor
   const nonEmptyNames = Object.fromEntries(Object.entries(enteredNames).filter(([, name]) => name !== ''))
+  const installer = resolveInstaller(config)
+  // Even if the tool is only assumed, a repair must not replace a wrapper chart.
+  const isInstallerKnown = !isInstallerAssumed(config) || installer.wrapper !== undefined
   return {
     text,
     values: hasValuesFile ? config.overrides : null,
@@ -41,7 +44,7 @@ export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: U
     chartVersion:
       runningRelease?.version ?? (runningRelease ? formatChartVersion(runningRelease.chart) : undefined),
     ...(canUseView && { valuesAnalysis: pickValuesAnalysis(view) }),
-    installer: isInstallerAssumed(config) ? null : resolveInstaller(config),
+    installer: isInstallerKnown ? installer : null,
     ...(symptomId !== null && { symptomChoiceId: symptomId }),
   }
 }

@@ -234,8 +234,17 @@ test('a first visit assumes neither the version nor the values of the cluster', 
   expect(screen.queryByText(/^Answers also use/)).toBeNull()
   await user.paste(needsLicense)
   await user.type(await screen.findByRole('textbox', { name: 'Name of the virtual cluster' }), 'data')
-  await waitFor(() => expect(pageText()).toContain('helm upgrade data vcluster --version=VERSION '))
-  await waitFor(() => expect(pageText()).toContain('helm history data --namespace=NAMESPACE'))
+  await waitFor(() => expect(pageText()).toContain('Deploy it as you usually do.'))
+  expect(pageText()).not.toContain('helm upgrade')
+})
+
+test('a repair does not replace an opened wrapper chart', async () => {
+  const installer = { tool: 'helm', name: 'blue', namespace: 'tenants', wrapper: 'vcluster' } as const
+  const previous = { chart: '0.28', values: {}, installer }
+  const config = withValues({ sync: { toHost: { ingresses: { enabled: true } } } })
+  const { user } = await openBroken(applyPatch(config, { chart: '0.28', cluster: { previous } }))
+  await user.paste(needsLicense)
+  await waitFor(() => expect(pageText()).toContain('Deploy it as you usually do.'))
 })
 
 test.each([

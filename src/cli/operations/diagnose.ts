@@ -131,11 +131,12 @@ function buildDiagnosisInput(
   if (!loadedRelease?.importResult.ok) return inputWithoutValues
 
   const { chart, importResult } = loadedRelease
-  const { values, exactChartVersion } = importResult
+  const { values, exactChartVersion, wrapperKey } = importResult
   return {
     ...inputWithoutValues,
     values,
-    ...(exactChartVersion && { chartVersion: exactChartVersion }),
+    // The version of a wrapper chart says nothing about vCluster.
+    ...(exactChartVersion && wrapperKey === undefined && { chartVersion: exactChartVersion }),
     installer: resolveInstallerDetails(request, importResult),
     valuesAnalysis: renderAsNewInstallation(chart, values),
     buildRunbook: createRunbookBuilder(chart, values),

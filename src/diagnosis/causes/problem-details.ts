@@ -108,20 +108,29 @@ function completeSubject(
   { evidence, knownClusters }: OutputWithClusters,
 ): SubjectOfLine {
   if (subject.name !== undefined) return subject
-  const buildPodSubject = (name: string, namespace: string | undefined): SubjectOfLine => {
+  const buildSubject = (name: string, namespace: string | undefined): SubjectOfLine => {
     const membership = findClusterMembership(name, namespace, evidence, knownClusters)
     return { ...subject, name, namespace: namespace ?? membership.cluster?.namespace, ...membership }
   }
 
+  // Helm does not say which release is locked, but `helm history` and `helm list` do.
+  if (symptom.id === 'helm-operation-pending') {
+    const locked = evidence.objects.filter(
+      ({ kind, status }) => kind === 'release' && status?.startsWith('pending-'),
+    )
+    const release = locked.find(({ name }) => knownClusters.has(name)) ?? locked[0]
+    if (release) return { ...buildSubject(release.name, release.namespace), kind: 'release' }
+  }
+
   // The first guess is the only pod that is not ready.
   const unreadyPod = occursAfterPodCreation(symptom) ? findOnlyUnreadyPod(evidence) : undefined
-  if (unreadyPod) return buildPodSubject(unreadyPod.name, unreadyPod.namespace)
+  if (unreadyPod) return buildSubject(unreadyPod.name, unreadyPod.namespace)
 
   // Some symptoms can occur in any pod, so only the pod's name shows whether vCluster is involved. For these
   // symptoms, we make a second guess: the only pod that the user mentions.
   if (symptom.alsoOccursWithoutVcluster) {
     const mentionedPod = findOnlyMentionedPod(evidence.messageLines)
-    if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
+    if (mentionedPod) return buildSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
   }
   return subject
 }

@@ -1,5 +1,6 @@
 import { measureIndent } from '../../core/text/basics.ts'
 import { combineAlternatives } from '../regexp-parts.ts'
+import { parsePastedCommand } from './pasted-command.ts'
 
 // Pasted output often contains configuration, such as a toleration for `node.kubernetes.io/not-ready`, which
 // would look like a fault. This file clears such lines before the text is searched for known error messages.
@@ -55,7 +56,6 @@ const configurationLinePattern = combineAlternatives([
 const afterHelmNotesPattern = combineAlternatives([
   /^(?:Error|error|fatal)/,
   /^(?:Name:\s|NAME\b)/, // the output of `kubectl describe`, or a table
-  /^\S*[$❯➜] /, // a shell prompt
   /^(?:kubectl|helm) /, // a command without a prompt
   /^(?:\d{4}-\d\d-\d\d|\[?\d\d:\d\d:\d\d)/, // a log line that starts with a date or time
   /^[EWF]\d{4} /, // a log line of Kubernetes: `E1222 09:00:00 …`
@@ -117,6 +117,13 @@ export function findEndOfField(lines: readonly string[], start: number): number 
 
 function findEndOfHelmNotes(lines: readonly string[], start: number): number {
   let end = start + 1
-  while (end < lines.length && !afterHelmNotesPattern.test(lines[end] ?? '')) end++
+  while (end < lines.length && !isAfterHelmNotes(lines[end] ?? '')) end++
   return end
+}
+
+function isAfterHelmNotes(line: string): boolean {
+  if (afterHelmNotesPattern.test(line)) return true
+  // The notes have their own examples, which are indented, and their own comments.
+  const mayBePartOfNotes = /^(?:\s|#(?! (?:kubectl|helm) )|vcluster )/.test(line)
+  return !mayBePartOfNotes && parsePastedCommand(line) !== null
 }

@@ -2,7 +2,7 @@ import {
   type DeploymentMode,
   detectDeploymentModeFromValues,
 } from '../../core/cluster/topology/without-host.ts'
-import type { JsonObject } from '../../core/text/json.ts'
+import type { DiagnosisInput } from '../input.ts'
 import { combineAlternatives } from '../regexp-parts.ts'
 import type { VirtualClusters } from './clusters.ts'
 import type { ParsedOutput, PastedObject } from './evidence.ts'
@@ -42,10 +42,10 @@ const dockerNamePrefixPattern = combineAlternatives([
 const dockerNamePattern = new RegExp(`(?:${dockerNamePrefixPattern.source})(?<name>[a-z0-9][a-z0-9-]{0,62})`)
 
 /**
- * Returns the deployment mode; null if there is a host cluster, or if neither the text nor the values tell.
+ * Returns the deployment mode; null if there is a host cluster, or if neither the text nor the user tells.
  */
 export function findDeploymentMode(
-  values: JsonObject | null,
+  { values, installer }: Pick<DiagnosisInput, 'values' | 'installer'>,
   output: ParsedOutput,
   clustersInText: VirtualClusters,
 ): DeploymentMode | null {
@@ -56,6 +56,7 @@ export function findDeploymentMode(
 
   // Docker comes first, because its containers run Standalone, and so show the signs of both modes.
   if (output.allLines.some((line) => dockerDriverPattern.test(line))) return 'docker'
+  if (installer?.tool === 'docker' || installer?.tool === 'standalone') return installer.tool
   const modeInValues = detectDeploymentModeFromValues(values ?? {})
   if (modeInValues !== null) return modeInValues
   return output.allLines.some((line) => standalonePattern.test(line)) ? 'standalone' : null

@@ -1,3 +1,4 @@
+import { startsWithPrompt, stripPrompt } from '../../core/text/paste/terminal.ts'
 import { normalizeObjectKind } from '../../core/text/tables/kinds.ts'
 
 // Recognises a command line in pasted terminal output, and parses it into its tool, verb, options and object.
@@ -44,14 +45,18 @@ const verbPatternsByTool: Readonly<Record<string, string>> = {
   kubeadm: '.',
 }
 
-/** Matches a shell prompt. It may start with a Python environment, such as `(venv) `. */
-const promptPattern = new RegExp(
-  String.raw`^\s*(?:\([\w.-]+\) )?(?:${[
-    /[\w.@:~/\\()[\]-]*\s?[$#%❯➜]/.source, // `$` or `user@host:~$`
-    /\[[^\]]*\][$#]/.source, // `[root@a ~]#`
-    /PS [^>]*>/.source, // `PS C:\>`
-  ].join('|')})\s+(?=\S)`,
-)
+/**
+ * Matches a bare `#`, and a sign after any one word, as in `node:~ #` or `[prod]$`. The shared prompts leave
+ * these out, because in a values file they may be comments or content.
+ */
+const ambiguousPromptPattern = /^(?:\([\w.-]+\) )?(?:[\w.@:~/\\()[\]-]*\s?[$#%❯➜]|\[[^\]]*\][$#])\s+/
+
+/** Returns what was typed after the prompt; empty if the line has no prompt. */
+function readAfterPrompt(line: string): string {
+  const text = line.trimStart()
+  if (startsWithPrompt(text)) return stripPrompt(text)
+  return ambiguousPromptPattern.test(text) ? text.replace(ambiguousPromptPattern, '') : ''
+}
 
 /** Matches the start of a line such as `kubectl get` or `helm upgrade`. */
 const promptlessCommandPattern = new RegExp(
@@ -69,9 +74,8 @@ const valuelessOptionPattern =
  * the whole line would find "-n" in "--create-namespace".
  */
 export function parsePastedCommand(line: string): PastedCommand | null {
-  const hasPrompt = promptPattern.test(line)
-  if (!hasPrompt && !promptlessCommandPattern.test(line)) return null
-  const text = hasPrompt ? line.replace(promptPattern, '') : line
+  const text = promptlessCommandPattern.test(line) ? line : readAfterPrompt(line)
+  if (text === '') return null
   const words = splitShellWords(text)
   const separatorIndex = words.findIndex((word) => ['|', '&&', ';', '--'].includes(word))
   const firstCommandWords = separatorIndex < 0 ? words : words.slice(0, separatorIndex)

@@ -252,7 +252,7 @@ function getRequestedKind(command: PastedCommand | null): string {
   return hasSeveralKinds ? '' : command.namedObject.kind
 }
 
-function isHelmHistoryRow({ line, heading }: TableLine): boolean {
+export function isHelmHistoryRow({ line, heading }: TableLine): boolean {
   const leadingNumberPattern = /^\s*\d+\s/
   return heading.titles[0] === 'REVISION' && leadingNumberPattern.test(line)
 }

@@ -96,7 +96,7 @@ export function parseTableRow(tableLine: TableLine, fallbackName = ''): PastedOb
   }
 }
 
-function parseCells(line: string, heading: TableHeading): PrintedRow {
+export function parseCells(line: string, heading: TableHeading): PrintedRow {
   const cells = readTableCells(line, heading, detectCellSeparation([line], heading))
   return Object.fromEntries(
     heading.titles.map((title, columnIndex) => [title, (cells[columnIndex] ?? '').trim()]),

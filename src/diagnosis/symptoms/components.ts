@@ -61,6 +61,29 @@ export const componentSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: v0.38.0 pkg/k8s/k8s.go, and a user's report.
+  {
+    id: 'controller-removed',
+    rankedAs: 'rejected-flag',
+    patterns: [/cloud-node-lifecycle(?:-controller)?"? is not in the list of known controllers/],
+    meaning: 'kube-controller-manager does not know a controller in its flag --controllers, and exits.',
+    causes: [
+      {
+        title: 'Kubernetes 1.37 has removed a controller that vCluster still names',
+        suspectSettingPaths: ['controlPlane.distro.k8s.image.tag', 'controlPlane.distro.k8s.version'],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The image of Kubernetes has version 1.37 or later.',
+        warningText:
+          'Do not downgrade Kubernetes without a backup: the newer API server may have written data.',
+        steps: [
+          {
+            text: 'Use Kubernetes 1.36 until vCluster supports the newer version.',
+            editsValuesFile: true,
+          },
+        ],
+      },
+    ],
+  },
   // Source: pkg/k8s/k8s.go.
   {
     id: 'component-flag',

@@ -333,6 +333,12 @@ export const containerSymptoms: readonly Symptom[] = [
         appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand: 'kubectl get events --sort-by=.lastTimestamp --namespace=$NS',
       },
+      {
+        title: 'The kubelet restarted the container, because its liveness probe failed',
+        appliesToComponents: componentsInAndOutsideVcluster,
+        supportingPatterns: [/failed liveness probe, will be restarted/],
+        checkCommand: 'kubectl logs $POD --all-containers --previous --tail=50 --namespace=$NS',
+      },
     ],
   },
   // Source: chart/templates/_helper.tpl.

@@ -1,6 +1,6 @@
 import { buildSyncerLogCommand } from './commands.ts'
-import { settingEquals, settingIsEmpty } from './shared-conditions.ts'
-import type { Symptom } from './symptom.ts'
+import { settingContains, settingEquals, settingIsEmpty } from './shared-conditions.ts'
+import type { Cause, Symptom } from './symptom.ts'
 
 // The known messages about a failing SQL database or a failing kine. Kine is the adapter that lets the API
 // server use an SQL database in place of etcd. Each message has its possible causes and their repair. `$VC`
@@ -15,6 +15,23 @@ const crashLogCommand = buildSyncerLogCommand('--previous --tail=50')
 /** Matches a failed connection to the default port of MySQL (3306) or PostgreSQL (5432). */
 const databasePortUnreachablePattern = /dial tcp \S+:(3306|5432): (connect: connection refused|i\/o timeout)/
 
+const storageClassPath = 'controlPlane.statefulSet.persistence.volumeClaim.storageClass'
+
+const networkVolumeCause: Cause = {
+  title: 'The volume is on a network file system',
+  suspectSettingPaths: [storageClassPath],
+  lintRuleId: 'storageclass-network-file',
+  checkCommand: 'kubectl get storageclass',
+  outputIfConfirmed: 'PROVISIONER of the class in use names nfs, efs or cephfs.',
+  warningText: 'Do not replace the volume before you have a snapshot.',
+  steps: [
+    { text: 'If the cluster holds data, create a snapshot first.', runbook: 'back-up' },
+    {
+      text: 'Install a new virtual cluster on block storage, with controlPlane.statefulSet.persistence.volumeClaim.storageClass, and restore the snapshot there.',
+    },
+  ],
+}
+
 /**
  * Source: the source code of kine, and the issues and manual of vCluster.
  * @checked 2026-12-23
@@ -24,26 +41,29 @@ export const databaseSymptoms: readonly Symptom[] = [
   {
     id: 'kine-socket',
     rankedAs: 'startup-failure',
-    patterns: [
-      /chmod kine\.sock: no such file or directory/,
-      /kine\.sock"?.*(DeadlineExceeded|context deadline exceeded|no such file)/,
-    ],
+    patterns: [/chmod kine\.sock: no such file or directory/, /kine\.sock"?.*no such file/],
     meaning: 'The database cannot work on this volume.',
+    causes: [networkVolumeCause],
+  },
+  // Source: the etcd client of the API server, which logs each request that times out.
+  {
+    id: 'kine-timeout',
+    rankedAs: 'store-or-dependency-failure',
+    patterns: [/kine\.sock"?.*(DeadlineExceeded|context deadline exceeded)/],
+    meaning: 'The database does not answer in time.',
     causes: [
       {
-        title: 'The volume is on a network file system',
-        suspectSettingPaths: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
-        lintRuleId: 'storageclass-network-file',
-        checkCommand: 'kubectl get storageclass',
-        outputIfConfirmed: 'PROVISIONER of the class in use names nfs, efs or cephfs.',
-        warningText: 'Do not replace the volume before you have a snapshot.',
+        title: 'The control plane has too little CPU, or the backing store is slow',
+        checkCommand: 'kubectl top pod --namespace=$NS',
+        outputIfConfirmed: 'CPU is close to the limit of the control plane.',
         steps: [
-          { text: 'If the cluster holds data, create a snapshot first.', runbook: 'back-up' },
           {
-            text: 'Install a new virtual cluster on block storage, with controlPlane.statefulSet.persistence.volumeClaim.storageClass, and restore the snapshot there.',
+            text: 'Give the control plane more CPU. If it has enough, the backing store is too slow.',
+            editsValuesFile: true,
           },
         ],
       },
+      { ...networkVolumeCause, supportingConditions: [settingContains(storageClassPath, 'nfs')] },
     ],
   },
   // Source: kine.

@@ -2,6 +2,7 @@ import { wrapInVclusterConnect } from './commands.ts'
 import {
   componentOutsideVcluster,
   componentsInAndOutsideVcluster,
+  settingEquals,
   settingIsEmpty,
   settingIsSet,
   syncedPodMentionPattern,
@@ -58,6 +59,9 @@ const deletePendingClaimStep: RepairStep = {
     'kubectl delete pod/$MEMBER --namespace=$NS',
   ],
 }
+
+/** The scheduler of the host cluster misses the copy of a tenant's claim, whose original may well exist. */
+const missingSyncedClaimPattern = /persistentvolumeclaim "[^"]{1,253}-x-[^"]{1,253}" not found/
 
 /**
  * Source: the code of Kubernetes, and the manuals of its providers.
@@ -344,6 +348,27 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         checkCommand: 'kubectl get pvc --namespace=$NS',
         outputIfConfirmed: 'The claim in the message is missing.',
         steps: [{ text: 'Create the claim, or correct its name in the pod.' }],
+      },
+      {
+        title: 'The claim is not synced to the host cluster',
+        appliesToComponents: ['workload'],
+        supportingPatterns: [missingSyncedClaimPattern],
+        checkCommand: wrapInVclusterConnect('kubectl describe pvc --all-namespaces'),
+        outputIfConfirmed: 'The claim exists in the virtual cluster, and is Pending.',
+        steps: [
+          {
+            text: 'If the claim has a SyncError event, diagnose that: it shows why the host cluster rejects the claim.',
+          },
+        ],
+      },
+      {
+        title: 'Syncing of volume claims is turned off',
+        appliesToComponents: ['workload'],
+        supportingPatterns: [missingSyncedClaimPattern],
+        requiredConditions: [settingEquals('sync.toHost.persistentVolumeClaims.enabled', false)],
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'sync.toHost.persistentVolumeClaims.enabled is false.',
+        steps: [{ text: 'Set sync.toHost.persistentVolumeClaims.enabled to true.', editsValuesFile: true }],
       },
     ],
   },

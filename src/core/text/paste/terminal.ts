@@ -80,6 +80,10 @@ export function startsWithPrompt(line: string): boolean {
   return promptPattern.test(line)
 }
 
+export function stripPrompt(line: string): string {
+  return line.replace(promptPattern, '')
+}
+
 /** Matches the call of a program that prints a file or the values of a release, such as `cat values.yaml`. */
 const printingCommandPattern =
   /^(?:sudo )?(?:cat|less|more|bat|batcat|head|tail|nl|type|Get-Content|gc|vim?|nano|yq|sed|awk|grep|curl|wget|ssh|docker|kubectl|k|oc|helm|helmfile|git|argocd|flux|vcluster)[ \t]+[^\s:]/
@@ -103,7 +107,7 @@ function removePrompts(lines: readonly string[]): PasteRepairResult | null {
   return repairEachLine(
     lines,
     () => t`The prompts of a terminal are not part of the commands.`,
-    (line) => (line.startsWith('$') ? line : line.replace(promptPattern, '')),
+    (line) => (line.startsWith('$') ? line : stripPrompt(line)),
   )
 }
 

@@ -37,7 +37,7 @@ async function diagnosed(text: string, tool: InstallerId, chartVersion?: string)
   const own = await runbookFor(tool)
   const question: DiagnosisInput = {
     text,
-    values: null,
+    values: {},
     valuesFileNames: ['values.yaml'],
     release,
     chartVersion,
