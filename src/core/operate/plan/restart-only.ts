@@ -47,6 +47,8 @@ export function shortenRestartOnlyPlan(
   upgrades: readonly PlannedUpgrade[],
   allSteps: readonly PlanStep[],
 ): readonly PlanStep[] | null {
+  // Rejected old values are not what runs, so the real change may be larger.
+  if (input.runningRelease.rejectedOriginal) return null
   const [upgrade] = upgrades
   if (!upgrade || upgrades.length > 1 || !onlyRestartsPods(upgrade)) return null
   if (!allSteps.every(({ id }) => keptStepIds.has(id) || replacedStepIds.has(id))) return null
