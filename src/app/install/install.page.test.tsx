@@ -186,7 +186,7 @@ test('does not offer to create the class that a running virtual cluster uses', a
     config: { ...named, overrides: { ...values, logging: { encoding: 'json' } }, cluster },
     at: 'install',
   })
-  await screen.findByText('Check what runs')
+  await screen.findByText('Deploy the change')
   expect(screen.queryByText(/Create gp3/)).toBeNull()
 })
 
