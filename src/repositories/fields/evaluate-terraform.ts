@@ -54,11 +54,12 @@ function reportArgument(
   ]
 }
 
+/** Like the provider, this reads a missing revision as 0. */
+const readRevision = ({ definition }: Side) => Number(readHelmReleaseField(definition, ['set_wo_revision']))
+
 function judgeWriteOnlyValues(comparison: InstallerComparison): Verdict | null {
   const { before, after } = comparison
   if (listArgumentTexts(after.definition, 'set_wo').length === 0 || !updatesRelease(comparison)) return null
-  // Like the provider, this reads a missing revision as 0.
-  const readRevision = ({ definition }: Side) => Number(readHelmReleaseField(definition, ['set_wo_revision']))
   const increase = readRevision(after) - readRevision(before)
   if (increase > 0) return createHarmlessVerdict(t`Terraform sends the current values of set_wo.`)
   const isCertain = !Number.isNaN(increase) && !mayBeTrue(after.definition, 'reuse_values')
@@ -70,23 +71,25 @@ function judgeWriteOnlyValues(comparison: InstallerComparison): Verdict | null {
 /** Terraform does not pass these to the provider. */
 const metaArguments = new Set(['count', 'depends_on', 'for_each', 'lifecycle', 'provider', 'providers'])
 
+function serialiseArguments({ definition }: Side): string {
+  const { content } = definition.objects[0]
+  const entries = new Map([...content.entries].filter(([name]) => !metaArguments.has(name)))
+  return serialiseValue({ ...content, entries })
+}
+
 /** The provider runs a Helm upgrade for any changed argument, even for `timeout`. */
 function updatesRelease(comparison: InstallerComparison): boolean {
-  const serialiseArguments = ({ definition }: Side): string => {
-    const { content } = definition.objects[0]
-    const entries = new Map([...content.entries].filter(([name]) => !metaArguments.has(name)))
-    return serialiseValue({ ...content, entries })
-  }
   const { before, after } = comparison
   return triggersHelmUpgrade(comparison) || serialiseArguments(before) !== serialiseArguments(after)
 }
+
+const readReset = ({ definition }: Side) => readHelmReleaseField(definition, ['reset_values']) || 'false'
 
 function judgeOldValues(comparison: InstallerComparison): Verdict | null {
   const { before, after } = comparison
   const preservedSettings = doesTerraformKeepValues(after) ? describePreservedSettings(comparison) : null
   if (preservedSettings) return createEffectVerdict('values-not-reset', preservedSettings)
 
-  const readReset = ({ definition }: Side) => readHelmReleaseField(definition, ['reset_values']) || 'false'
   if (readReset(before) === readReset(after) || !reusesValuesUnlessReset(before)) return null
   return createUnknownVerdict(
     t`This decides whether settings that are only in the running release stay in effect, so the effect is unknown.`,

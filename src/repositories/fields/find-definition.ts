@@ -5,6 +5,7 @@ import type { Path } from '../../core/text/json.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import { type SourceDocument, splitDocuments } from '../../core/text/values/documents.ts'
 import { inputLimits } from '../../core/text/values/limits.ts'
+import { memoize } from '../evaluate/memoize.ts'
 import { toNormalizedPath } from '../evaluate/repository.ts'
 import { parseTracedYaml } from '../evaluate/read-traced.ts'
 import { isTracedMap, type TracedMap } from '../evaluate/traced.ts'
@@ -128,18 +129,18 @@ function identifyFluxOrArgoCd([
 
 /** Parses one YAML document of a file. Returns undefined if the document is not a valid map. */
 function parseDocumentAsMap(document: SourceDocument, fileName: string): TracedMap | undefined {
-  return parseMapsCached(document, fileName)[0]
+  return getDocumentParser(document)(fileName)[0]
 }
 
-/** The document alone is the key of the cache, because a document always belongs to the same file. */
-const parseMapsCached = memoizePerObject(
-  ({ text, linesBefore }: SourceDocument, fileName: string): readonly TracedMap[] => {
+/** Files with the same text share their documents, so the name of the file is part of the cache's key. */
+const getDocumentParser = memoizePerObject(({ text, linesBefore }: SourceDocument) =>
+  memoize((fileName): readonly TracedMap[] => {
     const result = parseTracedYaml(text, (lineInDocument) => ({
       file: fileName,
       line: linesBefore + lineInDocument,
     }))
     return result.ok ? result.documents.filter(isTracedMap) : []
-  },
+  }),
 )
 
 /**
@@ -148,7 +149,7 @@ const parseMapsCached = memoizePerObject(
  */
 const parseFileAsMaps = memoizePerObject(({ name, text }: NamedFile): readonly TracedMap[] => {
   const { parsedDocuments } = readDocuments(splitDocuments(text, inputLimits.documents))
-  return parsedDocuments.flatMap(({ document }) => parseMapsCached(document, name))
+  return parsedDocuments.flatMap(({ document }) => getDocumentParser(document)(name))
 })
 
 /** Reads the objects that belong to a release definition from the files. */
