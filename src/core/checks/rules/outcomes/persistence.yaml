@@ -104,7 +104,7 @@ datavolume-name:
   - [*ownVolume]
 datavolume-pvc-exists: [[*ownVolume, {at: dataVolume, says: mine in team}]]
 datavolume-replicas:
-  - [{<<: *ownVolume, deployed: true, replicas: 2}, {at: dataVolume replicas, fixes: [{replicas: 1}, {dataVolume: ~, claim.enabled: auto}]}]
+  - [{<<: *ownVolume, deployed: true, replicas: 2}, {at: dataVolume replicas, fixes: [{replicas: 1, deployed: ~}, {dataVolume: ~, claim.enabled: auto}]}]
   - [{<<: *ownVolume, embedded: true, replicas: 2}]
 datavolume-host-path: [[{claim.enabled: false, dataVolume: [{name: data, hostPath: {path: /a}}]}, {at: dataVolume}], [*ownVolume]]
 datavolume-rollout: [[*ownVolume, {at: dataVolume}], [{<<: *ownVolume, embedded: true}], [{<<: *ownVolume, replicas: 2}], [{claim.enabled: false, dataVolume: [*scratch]}]]

@@ -16,6 +16,8 @@ import {
 // The controller manager exits if `--controllers` has an unknown name, even one that it only disables.
 
 const firstKubeMinorWithoutController = 37
+/** A later version is probably a typo, which `k8s-version-unsupported` explains better. */
+const lastPlausibleKubeMinor = 40
 const removedControllerPattern = /^-?cloud-node-lifecycle(?:-controller)?$/
 /** Earlier versions keep their own flag next to the user's. */
 const firstChartMinorReplacingFlags = 26
@@ -49,6 +51,7 @@ function checkRemovedController(context: RuleContext): readonly RawFinding[] {
   const { tag, kubeMinor, path } = resolveTenantKubernetesVersion(context)
   // Without a tag, the chart chooses among the versions that it knows.
   if (tag === '' || kubeMinor === null || kubeMinor < firstKubeMinorWithoutController) return []
+  if (kubeMinor > lastPlausibleKubeMinor) return []
   const ownFlags = readComponentFlags(context, 'controllerManager').filter(
     ({ name }) => name === 'controllers',
   )
