@@ -40,6 +40,12 @@ test.each<{ what: string; files: Files; change: Files; code: number }>([
     change: webValues,
     code: 0,
   },
+  {
+    what: 'an empty list of releases of a wrapper',
+    files: createSet('path: charts/tenant', '{ list: { elements: [] } }'),
+    change: createSet('path: charts/tenant', '{ list: { elements: [{ name: a, server: b }] } }'),
+    code: 0,
+  },
   { what: 'a README', files: anyChart, change: readme, code: 0 },
   {
     what: 'a README that a template reads',
@@ -65,7 +71,7 @@ test.each<{ what: string; files: Files; change: Files; code: number }>([
     change: webValues,
     code: 1,
   },
-])('below an unknown generator, changing $what exits with $code', async ({ files, change, code }) => {
+])('below an ApplicationSet, changing $what exits with $code', async ({ files, change, code }) => {
   const old = { ...charts, ...files }
   const both = { ...moveTo('old', old), ...moveTo('new', { ...old, ...change }) }
   expect((await tryRun(['plan', '--from', 'old', '--to', 'new'], both)).code).toBe(code)

@@ -1,3 +1,4 @@
+import { isChartYamlFilePath } from '../evaluate/referenced-paths.ts'
 import type { InstallerObject } from '../fields/installer-object.ts'
 import { type ChangedGap, findChangedGaps } from './changed-gaps.ts'
 import {
@@ -107,6 +108,7 @@ function compareAllClusters(snapshots: SnapshotPair): {
   const changes: ClusterChange[] = []
   const unchangedClusters: ClusterSnapshot[] = []
   for (const cluster of oldSnapshot.clusters) {
+    if (!successorByCluster.get(cluster) && isWrapperTakenIntoUse(cluster, snapshots)) continue
     const clusterChanges = compareWithSuccessor(cluster, successorByCluster.get(cluster) ?? null, snapshots)
     if (clusterChanges.length === 0) unchangedClusters.push(cluster)
     changes.push(...clusterChanges)
@@ -117,6 +119,24 @@ function compareAllClusters(snapshots: SnapshotPair): {
       changes.push(reportAddedCluster(cluster, findGapUncertainty(cluster, snapshots)))
   }
   return { changes: changes.filter((change) => !addsOrRemovesEmptyLoop(change)), unchangedClusters }
+}
+
+/**
+ * A wrapper chart is listed on its own only until something installs it. If its files stay the same, its
+ * first release therefore removes nothing.
+ */
+function isWrapperTakenIntoUse(
+  cluster: ClusterSnapshot,
+  { oldSnapshot, newSnapshot }: SnapshotPair,
+): boolean {
+  if (!isChartYamlFilePath(cluster.filePath)) return false
+  const filePaths = cluster.evaluatedFilePaths
+  const isUnchanged = filePaths.every(
+    (path) => oldSnapshot.filesByPath.get(path)?.text === newSnapshot.filesByPath.get(path)?.text,
+  )
+  const usesWrapper = (other: ClusterSnapshot): boolean =>
+    !isChartYamlFilePath(other.filePath) && other.evaluatedFilePaths.some((path) => filePaths.includes(path))
+  return isUnchanged && newSnapshot.clusters.some(usesWrapper) && !oldSnapshot.clusters.some(usesWrapper)
 }
 
 function compareWithSuccessor(
