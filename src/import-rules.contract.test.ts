@@ -331,6 +331,7 @@ const layers: readonly {
   {
     folder: 'diagnosis',
     may: [
+      'core/exchange/import',
       'core/cluster/topology',
       'core/cluster/secrets',
       'core/exchange/installers/shared',

@@ -1,9 +1,9 @@
-import { execFileSync } from 'node:child_process'
 import { screen } from '@testing-library/react'
 import { expect, onTestFinished, test } from 'vitest'
 import { type ChartTexts, packed } from '../../core/chart/package/charts.fixture.ts'
 import { openChartPackage } from '../../core/chart/package/open-package.ts'
 import { getChartSource, provideChartSource } from '../../core/chart/releases/chart-source.ts'
+import { execFileSync } from '../../testing/child-process.setup.ts'
 import { openPage } from '../page.fixture.tsx'
 
 // The fixture reads a file by its URL, which fails in the page's test environment.

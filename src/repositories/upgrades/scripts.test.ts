@@ -128,13 +128,15 @@ describe('what is only named', () => {
     expect(await outline({ 'up.sh': script, 'a.yaml': 'kind: Cluster' })).toEqual([])
   })
 
-  it('is an ApplicationSet with values for a wrapper chart, which are not those of vCluster', async () => {
+  it('is not an ApplicationSet of a local wrapper chart, whose own values are not those of vCluster', async () => {
     const source = 'path: vcluster-app, helm: {valuesObject: {own: 1, controlPlane: {advanced: {}}}}'
-    const { fileOutcomes } = await survey({
+    const { clusters } = await survey({
       'set.yaml': appSet('pullRequest: {}', source),
       'vcluster-app/Chart.yaml': 'name: a\ndependencies:\n  - {name: vcluster, version: 0.35.1}',
     })
-    expect(fileOutcomes.find(({ file }) => file.name === 'set.yaml')?.state).toBe('unchecked')
+    expect(clusters.map(({ version, importedRelease }) => [version, importedRelease.overrides])).toEqual([
+      ['0.35.1', {}],
+    ])
   })
 })
 

@@ -1,4 +1,4 @@
-import type { Finding } from '../../checks/engine/rule.ts'
+import type { Path } from '../../text/json.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { type ChangeEffect, namespacePrunedEffect } from './effect.ts'
 import { listChangeEffects } from './effects.ts'
@@ -6,6 +6,12 @@ import { combineEffectsOfUpgradePath, type IntermediateUpgrade } from './interme
 import type { RenderedRelease } from './rendered-release.ts'
 
 // The assessment of a change that two files, two folders, a batch and the page share.
+
+/** The part of a rule's finding that matters here. */
+interface AddedError {
+  readonly paths: readonly Path[]
+  readonly teamName?: string | undefined
+}
 
 interface ChangeToAssess {
   /** The result of `estimateRunningRelease`. */
@@ -17,7 +23,7 @@ interface ChangeToAssess {
    * The errors that only the new values have, under the team's rules if those apply. The page passes none,
    * because its rules run afterwards, and it lists their findings beside the effects.
    */
-  readonly addedErrors?: readonly Finding[]
+  readonly addedErrors?: readonly AddedError[]
   readonly losesNamespace?: boolean | undefined
 }
 
@@ -36,7 +42,7 @@ export function assessChange(change: ChangeToAssess): readonly ChangeEffect[] {
   ]
 }
 
-function markTeamRule(effect: ChangeEffect, errors: readonly Finding[]): ChangeEffect {
+function markTeamRule(effect: ChangeEffect, errors: readonly AddedError[]): ChangeEffect {
   if (effect.name !== 'value-invalid') return effect
   const causes = errors.filter(({ paths }) => isSameJson(paths[0], effect.paths[0]))
   return causes.every(({ teamName }) => teamName !== undefined) ? { ...effect, isTeamRule: true } : effect

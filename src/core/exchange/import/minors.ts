@@ -55,7 +55,7 @@ export function listCompatibleMinors(
  * Returns the minor version that lacks or rejects the fewest keys of the values; in a tie, the newest stable
  * one. Keys that no version has are ignored.
  */
-export function findBestMatchingMinor(values: JsonObject, knownSettings: KnownSettingsTree): string {
+function findBestMatchingMinor(values: JsonObject, knownSettings: KnownSettingsTree): string {
   let bestMinor = ''
   let fewestKeys = Infinity
   for (const [minor, keyCount] of countUnacceptedKeysByMinor(values, knownSettings)) {
