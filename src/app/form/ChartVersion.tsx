@@ -40,7 +40,7 @@ const messages = {
   runningVersionHelp: () => t`"helm list" shows it.`,
   recommendedVersion: (minor: string) => t`Version ${minor} is recommended.`,
   outdatedList: (date: string) =>
-    t`This list is from ${date}. For a newer version, run "helm pull vcluster --repo https://charts.loft.sh" and drop the file on this page.`,
+    t`This list is from ${date}. For a newer version, run "helm pull vcluster --repo=https://charts.loft.sh" and drop the file on this page.`,
   releaseCandidate: (version: string) => t`${version}, release candidate`,
 }
 

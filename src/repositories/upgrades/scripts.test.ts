@@ -134,7 +134,7 @@ describe('what is only named', () => {
       'set.yaml': appSet('pullRequest: {}', source),
       'vcluster-app/Chart.yaml': 'name: a\ndependencies:\n  - {name: vcluster, version: 0.35.1}',
     })
-    expect(clusters.map(({ version, importedRelease }) => [version, importedRelease.overrides])).toEqual([
+    expect(clusters.map(({ version, importedRelease }) => [version, importedRelease.values])).toEqual([
       ['0.35.1', {}],
     ])
   })
