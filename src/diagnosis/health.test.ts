@@ -100,6 +100,11 @@ test.each([
     'scaled-to-zero/1',
     false,
   ],
+  [
+    `apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: blue\n  namespace: team\n  labels: {app: vcluster, release: blue}\n  annotations:\n    ${restoringAnnotation}: "true"\nspec:\n  replicas: 0\nstatus:\n  replicas: 0`,
+    'scaled-to-zero/1',
+    false,
+  ],
 ])('starting is advised only once the annotations rule out a restore: %j', (text, cause, isStarted) => {
   const answers = findingOf(text)?.answers ?? []
   const steps = JSON.stringify(answers.flatMap((answer) => answer.steps))

@@ -48,11 +48,16 @@ function formatObject(object: JsonObject): Lines {
 function formatMetadata(object: JsonObject): Lines {
   const labelKeys = Object.keys(read.object(object, ['metadata', 'labels']))
   const labels = labelKeys.map((key) => `${key}=${readText(object, 'metadata', 'labels', key)}`)
+  // Other annotations may contain whole manifests, whose words would be taken for errors.
+  const restoreMarks = Object.keys(read.object(object, ['metadata', 'annotations']))
+    .filter((key) => key.endsWith('/restoring'))
+    .map((key) => `${key}: ${readText(object, 'metadata', 'annotations', key)}`)
   return [
     ...formatField('Name', readText(object, 'metadata', 'name')),
     ...formatField('Kind', readText(object, 'kind')),
     ...formatField('Namespace', readText(object, 'metadata', 'namespace')),
     ...formatField('Labels', labels.join(' ')),
+    ...formatField('Annotations', restoreMarks.join(' ')),
   ]
 }
 

@@ -15,6 +15,7 @@ import { databaseProcedures } from './stores/database.ts'
 import { etcdProcedures } from './stores/etcd.ts'
 import { type BackupProcedures, buildSaveValuesCommands } from './stores/procedure.ts'
 import { buildMoveDatabaseScript } from './stores/damaged-database.ts'
+import { buildSaveCertificatesBlock } from './stores/saved-certificates.ts'
 import { snapshotProcedures } from './stores/snapshots.ts'
 import { volumeProcedures } from './stores/volumes.ts'
 import { buildRetainedVolumeBlocks } from './stores/workload-volumes.ts'
@@ -31,6 +32,7 @@ import {
 
 export function buildBackupSection(context: RunbookContext): RunbookSection {
   const blocks = [...buildScheduledBackupChecks(context), ...buildDataBackupBlocks(context)]
+  if (context.distro === 'k8s') blocks.push(buildSaveCertificatesBlock(context))
   return { id: 'back-up', title: t`Back up`, blocks }
 }
 
@@ -130,6 +132,9 @@ function chooseProcedures(context: RunbookContext): BackupProcedures {
   // With any other method, the store is backed up with its own tools.
   return context.topology.store === 'external-database' ? databaseProcedures : etcdProcedures
 }
+
+export const usesVolumeSnapshots = (context: RunbookContext): boolean =>
+  chooseProcedures(context) === volumeProcedures
 
 function getBackupMethod({ topology, view, minor }: RunbookContext): BackupMethod {
   return chooseBackupMethod(topology.store, view.effectiveValues, minor)

@@ -33,10 +33,12 @@ import {
 // deletion, and the CLI would restore all the same. Measured with 0.35.3 and 0.36.1.
 
 const releaseGuardMessage =
-  'kubectl does not find this virtual cluster. Run "vcluster disconnect", or switch to its host.'
+  'kubectl does not find this virtual cluster. Run "vcluster disconnect", or switch to its host. If it was deleted, see "The namespace is gone" in the runbook or in backups.md.'
 
 const destructiveCommands = [
-  ...['delete', 'drain', 'patch', 'rollout restart', 'scale', 'taint'].map((verb) => `kubectl ${verb}`),
+  ...['delete', 'drain', 'patch', 'replace', 'rollout restart', 'scale', 'taint'].map(
+    (verb) => `kubectl ${verb}`,
+  ),
   ...['certs rotate', 'delete', 'restore'].map((verb) => `vcluster ${verb}`),
   'helm rollback',
   'helm uninstall',

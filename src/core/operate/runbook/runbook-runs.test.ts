@@ -52,8 +52,10 @@ describe.each(tools)('with %s', (tool) => {
       const files = filesFor(input, tool)
       const cluster = clusterModel(tool, null)
       cluster.wanted = input.view.manifests
-      // That section refuses to run unless a restore has failed.
-      const sections = buildRunbook(input).sections.filter(({ id }) => id !== 'damaged-database')
+      // These sections refuse to run unless a restore has failed, or the namespace was deleted.
+      const sections = buildRunbook(input).sections.filter(
+        ({ id }) => id !== 'damaged-database' && id !== 'lost-namespace',
+      )
       const calls = runGroups(sections.map(commandsOf), files)
       const found = sections.map(({ id }, index) => {
         if (id === 'remove') cluster.wanted = null

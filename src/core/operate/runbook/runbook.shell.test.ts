@@ -16,11 +16,13 @@ import { sampleOf } from '../../../testing/test-depth.setup.ts'
 
 const charts = ['0.20', '0.24', '0.30', '0.36']
 
-/** Runs all commands of a runbook and returns the calls. */
+/** Runs the commands of a runbook and returns the calls. Saved certificates have a test of their own. */
 const callsOf = ({ sections }: Runbook): readonly Call[] =>
   runCommands(
     sections.flatMap(({ blocks }) =>
-      blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])),
+      blocks.flatMap((block) =>
+        block.kind === 'command' && block.title !== 'Put the certificates back' ? [block.text] : [],
+      ),
     ),
   )
 

@@ -72,6 +72,7 @@ describe('sections', () => {
     'back-up',
     'restore',
     'damaged-database',
+    'lost-namespace',
     'upgrade',
     'certificates',
     'failures',

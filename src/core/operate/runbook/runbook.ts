@@ -9,6 +9,7 @@ import { buildFailuresSection } from './failures.ts'
 import { buildInstallSection } from './install.ts'
 import { buildFailoverSection } from './fail-over.ts'
 import { buildImmutableSettingsSection } from './immutable-settings.ts'
+import { buildLostNamespaceSection } from './lost-namespace.ts'
 import { buildPrerequisitesSection } from './prerequisites.ts'
 import { buildRemoveSection } from './remove.ts'
 import { buildScaleSection } from './scale.ts'
@@ -39,6 +40,7 @@ const sectionBuilders: readonly (SectionWriter | typeof buildAlertSections)[] = 
   buildBackupSection,
   buildRestoreSection,
   buildDamagedDatabaseSection,
+  buildLostNamespaceSection,
   buildUpgradeSection,
   buildCertificatesSection,
   buildFailuresSection,

@@ -20,6 +20,7 @@ const outputs: Readonly<Record<string, string>> = {
   base64: 'e30K',
   gzip: `${backupContent} -- Dump completed`,
   pg_restore: backupContent,
+  tee: 'Successfully restored snapshot',
   tar: '/vcluster/mappings/pod',
 }
 
@@ -33,6 +34,7 @@ const stub = (program: string): string => `${program}() {
   printf '%s\\0' "$#" ${program} "$@" "$input" >&3
   case "${program} $*" in "$failing"*) return 1 ;; esac
   case "$*" in *'{.operation}'* | *'{.spec.volumeName}'* | *'deletionTimestamp}'* | *'{.spec.strategy.type}'* | *'application-set-refresh}'*) return ;; esac
+  case "$*" in 'get secret/'*-certs' --output=yaml'*) echo ca.key: a2V5; return ;; esac
   case "$*" in 'config current-context') echo CONTEXT; return ;; esac
   printf '%s' '${outputs[program] ?? ''}'
 }`
@@ -68,7 +70,7 @@ export function runGroups(
   files: Readonly<Record<string, string>> = {},
 ): readonly (readonly Call[])[] {
   const folder = mkdtempSync(join(tmpdir(), 'commands-'))
-  for (const [name, text] of Object.entries({ NAME: backupContent, ...files }))
+  for (const [name, text] of Object.entries({ NAME: backupContent, FILE: '', ...files }))
     writeFileSync(join(folder, name), text)
   const commands = groups.flatMap((group) => [separator, ...group.map(withoutFolder)])
   const script = [

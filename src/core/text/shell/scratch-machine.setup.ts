@@ -17,6 +17,7 @@ const checked = /^(?:kubectl|helm|vcluster|etcdutl|pg_|mysql)/
 /** Names and times are the same in each run, so a call is known by its text. */
 const usualStandIns: Texts = {
   ...Object.fromEntries(filePrograms.map((name) => [name, `rooted ${name} "$@"`])),
+  tee: 'case "$*" in */dev/stderr) real cat ;; *) rooted tee "$@" ;; esac',
   date: 'echo "$NOW"',
   mktemp: 'real mkdir -m 700 ./work.1 && echo ./work.1',
   sync: ':',

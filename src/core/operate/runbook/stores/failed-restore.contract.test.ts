@@ -28,15 +28,15 @@ const programs = {
     if [ "$(cat claim)" = bare ]; then printf 0 > replicas; return 1; fi
     [ -s claim ] || printf bare > claim
     printf 1 > replicas
-    [ -n "$CUT" ] || return 0
+    [ -n "$CUT" ] || { echo Successfully restored snapshot; return; }
     [ "$(cat policy)" = Retain ] || rm orders
-    return 1`,
+    [ "$CUT" = silently ]`,
 }
 
 describe.each(['0.33', '0.36'])('after the volume of SQLite was lost on %s', (CHART) => {
   async function afterFailure() {
     const { script } = (await chaptersOf({}, CHART)).restore
-    const lost = { orders: 'data', policy: 'Delete', claim: '', replicas: '0', paused: '' }
+    const lost = { FILE: '', orders: 'data', policy: 'Delete', claim: '', replicas: '0', paused: '' }
     const machine = scratchMachine(lost, programs)
     expect(machine.run(script, { CHART, CUT: 'yes' }).ok).toBe(false)
     return { machine, script }
@@ -45,6 +45,12 @@ describe.each(['0.33', '0.36'])('after the volume of SQLite was lost on %s', (CH
   test('a failed restore keeps the data of workloads, and stops the control plane', async () => {
     const { machine } = await afterFailure()
     expect(machine.files()).toMatchObject({ orders: 'data', claim: 'bare', replicas: '0', paused: '' })
+  })
+
+  test('a restore that exits with 0 halfway leaves the control plane stopped', async () => {
+    const { machine, script } = await afterFailure()
+    expect(machine.run(script, { CHART, CUT: 'silently' }).err).toContain('the restore has not finished')
+    expect(machine.files()).toMatchObject({ replicas: '0' })
   })
 
   test('the second try works', async () => {
@@ -56,7 +62,7 @@ describe.each(['0.33', '0.36'])('after the volume of SQLite was lost on %s', (CH
 
 const withTwoVolumes = () =>
   scratchMachine(
-    { NAME: data },
+    { FILE: '', NAME: data },
     {
       ...storePrograms,
       kubectl: `case "$*" in 'get sts,'* | 'get namespaces '*) echo synced ;; 'get pvc '*) echo kept orders ;; 'get pv kept '*) echo Retain ;; esac`,
@@ -92,7 +98,7 @@ test('a restore also retains the volumes in synced namespaces', async () => {
 
 test('a restore says why it cannot find its snapshot', async () => {
   const { script } = (await chaptersOf({})).restore
-  const { ok, err, calls } = scratchMachine({}, storePrograms).run(script, { DATA: 'none' })
+  const { ok, err, calls } = scratchMachine({ FILE: '' }, storePrograms).run(script, { DATA: 'none' })
   expect([ok, err]).toEqual([false, expect.stringContaining('no completed snapshot')])
   expect(calls.at(-1)).toMatch(/^vcluster snapshot get .*--debug/)
 })
@@ -102,8 +108,8 @@ test.each([
   ['/registry/pods/a', false],
 ])('a snapshot that ends with %s passes the check: %s', async (last, isComplete) => {
   const { all, words } = (await chaptersOf({})).backUp
-  const machine = scratchMachine({}, { gzip: ':', tar: `echo ${last}` })
-  expect(machine.run(all.at(-1) ?? '').ok).toBe(isComplete)
+  const machine = scratchMachine({ FILE: '' }, { gzip: ':', tar: `echo ${last}` })
+  expect(machine.run(all.at(-2) ?? '').ok).toBe(isComplete)
   expect(words).toContain('its content was not checked')
 })
 
@@ -162,7 +168,7 @@ test.each([
     const empty = 'data\n-- Dump completed\n'
     const standIns = { ...storePrograms, tar: 'echo /vcluster/snapshot/release', gzip: `printf '${empty}'` }
     const untilCheck = commands.slice(0, commands.findIndex((text) => text.startsWith('(')) + 1)
-    const { ok, err, calls } = scratchMachine({ NAME: empty }, standIns).run(untilCheck.join('\n'))
+    const { ok, err, calls } = scratchMachine({ FILE: '', NAME: empty }, standIns).run(untilCheck.join('\n'))
     expect([ok, err]).toEqual([false, expect.stringContaining('backup is empty')])
     expect(calls.filter((call) => /^(?:kubectl|vcluster|mysql) /.test(call))).toEqual([])
   },

@@ -29,7 +29,7 @@ const kubectl = `${controlPlane}
     scale*--replicas=0*) printf 0 > replicas ;;
     scale*) start ;;
     'wait pod --for=delete --selector=app=vcluster,'*) [ "$replicas" = 0 ] && printf '' > pod ;;
-    'wait pod --for=delete --selector=app=vcluster-snapshot '*) printf '' > restore-pod ;;
+    'delete pod --selector=app=vcluster-snapshot '*) printf '' > restore-pod ;;
     annotate*loft.sh/paused*) option loft.sh/paused "$@" > paused ;;
     annotate*) option vcluster-wizard/restoring "$@" > mark ;;
     'get statefulset/shop '*annotations*) echo "$replicas,$mark" ;;
@@ -57,7 +57,7 @@ const vcluster = `${controlPlane}
       if [ -z "$paused$restoring" ]; then printf true > restoring; printf 0 > replicas; checkpoint; printf '' > pod; fi
       [ ! -s restore-pod ] || echo 'two restores at once' >> faults
       printf running > restore-pod; overwrite half; checkpoint; overwrite backup
-      printf '' > restore-pod; printf '' > restoring; start ;;
+      printf '' > restore-pod; printf '' > restoring; start; echo Successfully restored snapshot ;;
   esac`
 
 const programs = {
@@ -70,7 +70,14 @@ const programs = {
 const blank = Object.fromEntries(
   'faults paused restoring restore-pod mark cordoned'.split(' ').map((name) => [name, '']),
 )
-const running = { ...blank, store: 'old', served: 'old', pod: 'running', replicas: '1' }
+const running = {
+  FILE: '',
+  ...blank,
+  store: 'old',
+  served: 'old',
+  pod: 'running',
+  replicas: '1',
+}
 const standalone = { cluster: { tool: 'standalone' } } as const
 const docker = { cluster: { tool: 'docker' } } as const
 const argoCd = { cluster: { tool: 'argo-cd' } } as const

@@ -67,7 +67,8 @@ export function buildSetBackupNameCommand(prefix: ShellWord, suffix: ShellWord =
   return assignShellVariable('backup', concatShellWords(...nameParts))
 }
 
-export const printBackupNameCommand = shellCode`echo "Backup: $backup"`
+export const buildPrintBackupNameCommand = (label = 'Backup'): PrintedCommand =>
+  shellCode`echo ${wordWithShellVariables(`${label}: $backup`)}`
 
 /** Returns the path of a file in the work folder. */
 export const getWorkFilePath = (name: string): ShellWord => wordWithShellVariables(`$work/${name}`)
@@ -88,6 +89,7 @@ export const buildRenameToBackupCommands = (
   { config }: CommandTarget,
   file: ShellWord,
   extension: string,
+  label?: string,
 ): readonly PrintedCommand[] => [
   buildSetBackupNameCommand(`${config.release.name}-`, extension),
   // If the name is taken, `mv -n` does nothing but may still succeed. The script would then print the older
@@ -98,7 +100,7 @@ export const buildRenameToBackupCommands = (
   ),
   buildShellCommand('chmod', '600', file),
   buildShellCommand('mv -n', toInputFileArgument(file), toOutputFileArgument(newBackupVariable)),
-  printBackupNameCommand,
+  buildPrintBackupNameCommand(label),
 ]
 
 /**

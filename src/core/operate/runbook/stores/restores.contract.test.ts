@@ -142,14 +142,16 @@ test.each([
 ])('%s restores a snapshot with %s: %s, and warns if it cannot tell', async (chart, DATA, isRestored) => {
   const { script, words } = (await chaptersOf({}, chart)).restore
   expect(
-    machineWith({}).run(script, { DATA }).calls.includes('vcluster restore shop NAME --namespace=team'),
+    machineWith({ FILE: '' })
+      .run(script, { DATA })
+      .calls.includes('vcluster restore shop NAME --namespace=team'),
   ).toBe(isRestored)
   expect(words.includes('cannot verify')).toBe(chart === '0.29')
 })
 
 test('no volume is deleted until the snapshots of all members are ready', async () => {
   const { script } = (await chaptersOf('embedded etcd', '0.23')).restore
-  const { calls, out } = machineWith({}).run(script)
+  const { calls, out } = machineWith({ FILE: '' }).run(script)
   expect(calls.join('\n').match(/(?<=delete pvc\/)\S+(?= --ignore-not-found)/g)).toEqual([
     'data-shop-0',
     'data-shop-1',
@@ -165,7 +167,7 @@ test('no volume is deleted until the snapshots of all members are ready', async 
     },
   })
   const FAILING = calls.find((call) => call.includes('volumesnapshot/data-shop-2-NAME')) ?? ''
-  expect(machineWith({}).run(script, { FAILING }).calls.join()).not.toMatch(/delete|scale/)
+  expect(machineWith({ FILE: '' }).run(script, { FAILING }).calls.join()).not.toMatch(/delete|scale/)
 })
 
 test.each([
@@ -203,7 +205,7 @@ describe('a broken member', () => {
       .map((at) => `id${at}, started, shop-etcd-${at}, https://shop-etcd-${at}.shop-etcd-headless.team:2380`)
       .join('\n')
   const replaced = (variables: Texts) =>
-    machineWith({}).run(
+    machineWith({ FILE: '' }).run(
       commandsIn(
         buildReplaceMemberBlocks(getDefaultEtcdAccess(place, false), {
           brokenPod: 'shop-etcd-1',
@@ -256,7 +258,7 @@ describe('a broken member', () => {
       ...buildMemberBackupBlocks(etcd),
       ...buildReplaceMemberBlocks(etcd, { brokenPod: null, healthyPod: null }),
     ]).join('\n')
-    const calls = machineWith({}).run(script).calls.join('\n')
+    const calls = machineWith({ FILE: '' }).run(script).calls.join('\n')
     expect(calls.match(/(?:port-forward|delete|patch) \S+/g)).toEqual([
       'port-forward pod/POD',
       'delete pvc/data-POD',

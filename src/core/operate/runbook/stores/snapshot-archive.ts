@@ -3,6 +3,7 @@ import {
   type PrintedCommand,
   buildShellCommand,
   wordWithShellVariables,
+  redirectFromFile,
   toInputFileArgument,
 } from '../../../text/shell/command.ts'
 import {
@@ -34,7 +35,8 @@ const archiveDeclaration = declarePlaceholderVariable('ARCHIVE', 'FILE')
  */
 const syncerMappingsCheck = buildShellAssertion(
   pipeCommands(
-    buildShellCommand('tar -tzf', toInputFileArgument(archiveVariable)),
+    // GNU tar takes a file name with a colon, as our S3 backups have, for an address on another host.
+    buildShellCommand('tar -tzf -', redirectFromFile(archiveVariable)),
     buildShellCommand('grep -c', 'vcluster/mappings/'),
   ),
   incompleteBackupMessage,
@@ -53,9 +55,13 @@ export function buildArchiveCheckCommands({
   return [checksumCheck, requireNonEmptyBackup(printContentCommand)]
 }
 
+const describeOciDownload = (): string =>
+  t`To download from a registry, run "oras pull ADDRESS", without oci:// in the address. It writes a file named etcd.`
+
 /** Returns the instructions to download a new snapshot, and check that it is complete. */
 export function buildArchiveCheckBlocks(expectedContent: ExpectedContent): readonly RunbookBlock[] {
   return [
+    runbookBlock.text(describeOciDownload()),
     runbookBlock.introduction(
       t`To check the snapshot, download it from the bucket or registry, and replace FILE:`,
     ),
@@ -76,5 +82,5 @@ export function buildArchiveCheckBlocks(expectedContent: ExpectedContent): reado
 export const buildSnapshotAddressPrompt = (): RunbookBlock =>
   runbookBlock.command(
     joinCommandLines(declarePlaceholderVariable('BACKUP', 'NAME'), archiveDeclaration),
-    t`Replace NAME with the address that the backup printed. Download that snapshot from the bucket or registry, and replace FILE.`,
+    `${t`Replace NAME with the address that the backup printed. Download that snapshot from the bucket or registry, and replace FILE.`} ${describeOciDownload()}`,
   )

@@ -20,7 +20,7 @@ import {
   backupToRestoreVariable,
   buildSetBackupNameCommand,
   newBackupVariable,
-  printBackupNameCommand,
+  buildPrintBackupNameCommand,
 } from './procedure.ts'
 
 // The commands that take a snapshot with the vCluster CLI, and check that one exists. They serve both virtual
@@ -53,7 +53,7 @@ export function buildTakeSnapshotBlocks(
   const snapshotScript = buildFailFastSubshell(
     ...buildSetUrlCommands(cli.releaseName),
     ...buildCreateAndWaitCommands(cli),
-    printBackupNameCommand,
+    buildPrintBackupNameCommand(),
     ...saveValuesCommands,
   )
   return [

@@ -9,7 +9,7 @@ import { buildMoveDatabaseScript } from './damaged-database.ts'
 
 const { backUp, restore } = snapshotProcedures
 const run = (blocks: readonly RunbookBlock[], programs: Texts = {}) =>
-  scratchMachine({}, { ...storePrograms, ...programs }).run(commandsIn(blocks).join('\n'))
+  scratchMachine({ FILE: '' }, { ...storePrograms, ...programs }).run(commandsIn(blocks).join('\n'))
 
 test('a backup waits while its snapshot is in progress', async () => {
   const vcluster = `[ "$2" != get ] || if [ -e started ]; then echo Completed; else echo InProgress; : > started; fi`
@@ -19,7 +19,7 @@ test('a backup waits while its snapshot is in progress', async () => {
 })
 
 test.each([
-  ['embedded SQLite', ['gzip -t FILE', 'tar -tzf FILE']],
+  ['embedded SQLite', ['gzip -t FILE', 'tar -tzf -']],
   ['embedded etcd', ['gzip -t FILE', 'gzip -dc FILE']],
   ['private nodes', ['gzip -t FILE', 'gzip -dc FILE']],
 ])('a downloaded snapshot of %s is checked with %j', async (store, checks) => {

@@ -5,6 +5,8 @@ import {
   assignShellVariable,
   buildExitTrap,
   buildFailFastSubshell,
+  buildShellAssertion,
+  pipeCommands,
   shellCode,
 } from '../../../text/shell/compose.ts'
 import { isEffectiveSettingTrue, type RunbookContext } from '../runbook-context.ts'
@@ -120,7 +122,7 @@ function buildRestoreScript(context: RunbookContext): PrintedCommand {
     // We cannot rely on the CLI to stop the control plane. After an interrupted restore, the CLI skips that
     // step, and replaces the data while the pod still runs (measured with 0.36.1).
     ...buildStopControlPlaneForRestore(context),
-    buildWaitForEarlierRestoreCommand(context),
+    buildDeleteEarlierRestoreCommand(context),
     ...buildCliRestoreCommands(context),
     ...buildStartControlPlaneAfterRestore(context),
   )
@@ -151,17 +153,12 @@ function buildLabelFirstClaimCommands(context: RunbookContext): readonly Printed
   return [assignShellVariable('claim', findCommand), shellCode`test -z "$claim" || ${labelCommand}`]
 }
 
-/** Waits for the pod of an interrupted `vcluster restore`, which may still write to the volume. */
-function buildWaitForEarlierRestoreCommand(context: RunbookContext): PrintedCommand {
-  return kubectl(
-    context,
-    'wait',
-    'pod',
-    ['--for', 'delete'],
-    ['--selector', 'app=vcluster-snapshot'],
-    ['--field-selector', 'status.phase!=Succeeded,status.phase!=Failed'],
-    ['--timeout', '5m'],
-  )
+/**
+ * Deletes the pod of an interrupted `vcluster restore`, which may still write to the volume, and waits until
+ * it is gone. After a closed terminal, nothing else deletes it or its Secret.
+ */
+function buildDeleteEarlierRestoreCommand(context: RunbookContext): PrintedCommand {
+  return kubectl(context, 'delete', 'pod', ['--selector', 'app=vcluster-snapshot'], ['--timeout', '5m'])
 }
 
 /**
@@ -178,7 +175,15 @@ function buildCliRestoreCommands(context: RunbookContext): readonly PrintedComma
   return [
     setFailureTrap,
     ...pausedAnnotation.add,
-    getSnapshotCli(context).buildCommand('restore', backupToRestoreVariable),
+    // The CLI also exits with 0 if its pod is stopped halfway (measured with 0.37.0-rc.1).
+    buildShellAssertion(
+      pipeCommands(
+        getSnapshotCli(context).buildCommand('restore', backupToRestoreVariable),
+        shellCode`tee -a /dev/stderr`,
+        buildShellCommand('grep -c', 'Successfully restored snapshot'),
+      ),
+      'the restore has not finished. Do not start the control plane.',
+    ),
     ...pausedAnnotation.remove,
     clearFailureTrap,
   ]

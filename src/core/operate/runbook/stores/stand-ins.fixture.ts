@@ -52,7 +52,7 @@ export const storePrograms = {
       create) [ "$2" = job ] || real cat ;;
     esac`,
   helm: `[ "$1 $2" = 'get values' ] && [ "$(option --output "$@")" = yaml ] && echo 'sync: {}'`,
-  vcluster: `[ "$2" != get ] || if [ "\${DATA:-data}" = data ]; then echo Completed; else echo No snapshot found; fi`,
+  vcluster: `[ "$1" != restore ] || echo Successfully restored snapshot; [ "$2" != get ] || if [ "\${DATA:-data}" = data ]; then echo Completed; else echo No snapshot found; fi`,
   pg_dump: `[ "$(option --format "$@")" = custom ] && printf '%s' "\${DATA:-${data}}" > "$(option --file "$@")"`,
   pg_restore: `for last_ do :; done; grep -q ^data "$last_" && case "$*" in *--dbname=*) real cp "$last_" database ;; --file=/dev/null*) ;; --file=-*) real cat "$last_" ;; *) return 1 ;; esac`,
   mysqldump: `echo "\${DATA:-${data}}"; [ -n "\${DATA:-}" ] || echo '-- Dump completed'`,
@@ -92,11 +92,11 @@ export async function chaptersOf(values: string | JsonObject, chart = '0.36', pa
   const { sections } = buildRunbook(input)
   const chapter = (name: string) => {
     const blocks = sections.find(({ id }) => id === name)?.blocks ?? []
-    // Leaves out the blocks that are not run at once: those for retained volumes, and the check of a
-    // downloaded snapshot.
+    // Leaves out the blocks that are not run at once: those for retained volumes and certificates, and the
+    // check of a downloaded snapshot.
     const commands = commandsIn(blocks)
       .map(withoutGuard)
-      .filter((text) => !/^(?:kubectl get pv |VOLUME=|ARCHIVE=|HOST_CONTEXT=)/.test(text))
+      .filter((text) => !/^(?:kubectl get pv |VOLUME=|ARCHIVE=|HOST_CONTEXT=)|\.certs\.yaml/.test(text))
     return { all: commandsIn(blocks), commands, script: commands.join('\n'), words: wordsIn(blocks) }
   }
   return { view: input.view, backUp: chapter('back-up'), restore: chapter('restore'), chapter }

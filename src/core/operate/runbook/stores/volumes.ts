@@ -23,7 +23,7 @@ import {
   jsonVariableSlot,
   toJsonWordWithVariables,
   buildSetBackupNameCommand,
-  printBackupNameCommand,
+  buildPrintBackupNameCommand,
   buildManualRestoreBlocks,
   restoringAnnotation,
   formatRestoreRetryNote,
@@ -80,7 +80,7 @@ function buildBackupBlocks(
       buildCreateCommand(context, buildVolumeSnapshotJson()),
       buildWaitForSnapshotCommand(context, newSnapshotName),
     ),
-    printBackupNameCommand,
+    buildPrintBackupNameCommand(),
     ...buildStartWorkloadCommands(context, controlPlane),
     ...saveValuesCommands,
   )

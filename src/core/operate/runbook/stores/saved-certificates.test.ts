@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest'
+import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'
+import { chaptersOf } from './stand-ins.fixture.ts'
+
+/** The file `secret` stands for the Secret in the host cluster. */
+const programs = {
+  expr: 'real expr "$@"',
+  kubectl: `
+    case "$*" in
+      config*) echo "\${CURRENT-CONTEXT}" ;;
+      'get sts,'*) echo statefulset/shop ;;
+      'get secret/'*) real cat secret ;;
+      'get namespace '*) echo "\${CREATED-2027-01-02T00:00:00Z}" ;;
+      'get pod,pvc '*) echo "\${WORKLOADS-}" ;;
+      'get statefulset/'*) echo 1 ;;
+      patch*'{.kind}'*) echo "\${IDENTITY-Secret/team/shop-certs}" ;;
+      patch*creationTimestamp*) echo 2027-01-01T00:00:00Z ;;
+      patch*.data.sa*) echo "\${KEY-key}" ;;
+      patch*jsonpath* | patch*'"ownerReferences":null'*) printf 'ca.key: old' ;;
+      create* | replace*) real cp "$(option --filename "$@")" secret ;;
+    esac`,
+}
+
+async function putBack(secret: string, variables: Texts = {}) {
+  const { all } = (await chaptersOf({})).chapter('lost-namespace')
+  const machine = scratchMachine({ secret }, programs)
+  return { ...machine.run(all.join('\n'), variables), files: machine.files() }
+}
+
+test('certificates are saved privately, and a failed save keeps the earlier file', async () => {
+  const script = (await chaptersOf({})).backUp.all.at(-1) ?? ''
+  const machine = scratchMachine({ secret: 'ca.key: old' }, programs)
+  const file = 'shop-20270110-030000.certs.yaml'
+  expect(machine.run(script).out).toBe(`Certificates: ${file}\n`)
+  expect(machine.permissions(file)).toBe('600')
+  expect(machine.run(`: > secret\n${script}`, { NOW: 'later' }).ok).toBe(false)
+  expect(machine.files()).toEqual({ secret: '', [file]: 'ca.key: old' })
+})
+
+test.each([
+  ['', {}],
+  ['ca.key: old', {}],
+  ['ca.key: new', { 'shop-20270110-030000.replaced-certs.yaml': 'ca.key: new' }],
+])('certificates are put back over %j', async (secret, copies) => {
+  expect((await putBack(secret)).files).toEqual({ secret: 'ca.key: old', ...copies })
+})
+
+test.each<[Texts, string]>([
+  [{ IDENTITY: '' }, 'not a copy'],
+  [{ IDENTITY: 'Secret/other/shop-certs' }, 'not a copy'],
+  [{ KEY: '' }, 'lacks a key'],
+  [{ CURRENT: 'production' }, 'HOST_CONTEXT'],
+  [{ CREATED: '2026-12-31T00:00:00Z' }, 'not recreated'],
+  [{ WORKLOADS: 'pod/web' }, 'has workloads'],
+])('nothing changes with %j', async (variables, reason) => {
+  const { err, files } = await putBack('ca.key: new', variables)
+  expect(err).toContain(reason)
+  expect(files).toEqual({ secret: 'ca.key: new' })
+})

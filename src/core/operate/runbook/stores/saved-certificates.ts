@@ -1,0 +1,168 @@
+import { t } from '../../../../i18n/index.ts'
+import {
+  buildShellCommand,
+  type CommandPart,
+  concatShellWords,
+  type PrintedCommand,
+  redirectToFile,
+  type ShellWord,
+  toInputFileArgument,
+  wordWithShellVariables,
+} from '../../../text/shell/command.ts'
+import {
+  assignShellVariable,
+  buildShellAssertion,
+  declarePlaceholderVariable,
+  indentCommands,
+  shellCode,
+} from '../../../text/shell/compose.ts'
+import { addKubeContextGuards } from '../host-guard.ts'
+import { getSecretAndLeaseNames, type RunbookContext } from '../runbook-context.ts'
+import { kubectl, kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../write.ts'
+import { buildRenameToBackupCommands, getWorkFilePath, runWithWorkFolder } from './procedure.ts'
+
+// The commands that save the Secret with the certificates of a virtual cluster, and put it back after its
+// namespace was deleted. Kubeconfigs and tokens are only valid with the keys in that Secret.
+
+const savedFile = toInputFileArgument(wordWithShellVariables('$CERTIFICATES'))
+const authorityOutput = String.raw`jsonpath={.data.ca\.crt}`
+
+/** The saved Secret names the old Service as its owner, so Kubernetes would delete it within seconds. */
+const detachPatch = JSON.stringify({ metadata: { ownerReferences: null, uid: null, resourceVersion: null } })
+
+export function buildSaveCertificatesBlock(context: RunbookContext): RunbookBlock {
+  return runbookBlock.titledCommand(
+    t`Save the certificates`,
+    runWithWorkFolder(...buildSaveCommands(context, '.certs.yaml', 'Certificates')),
+    t`Only you can read the file. Its keys give full access to the virtual cluster: keep it out of Git, and store it with the backup.`,
+  )
+}
+
+export function buildPutCertificatesBackBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const script = runWithWorkFolder(
+    ...buildFileChecks(context),
+    assignShellVariable('saved', buildReadFileCommand(authorityOutput)),
+    assignShellVariable('current', buildReadSecretCommand(context, authorityOutput, ['--ignore-not-found'])),
+    shellCode`test "$saved" != "$current" || { echo 'The certificates are already in place.'; exit 0; }`,
+    ...buildNewNamespaceCheck(context),
+    ...buildNotInUseCheck(context),
+    ...buildWriteSecretCommands(context),
+  )
+  return addKubeContextGuards(context, [
+    runbookBlock.command(
+      declarePlaceholderVariable('CERTIFICATES', 'FILE'),
+      t`Replace FILE with the file of the saved certificates. If you have none, skip "Put the certificates back".`,
+    ),
+    runbookBlock.titledCommand(
+      t`Put the certificates back`,
+      script,
+      t`They take effect with the restore. Certificates that the block replaces are saved in a file: keep it out of Git.`,
+    ),
+  ])
+}
+
+function buildSaveCommands(
+  context: RunbookContext,
+  extension: string,
+  label: string,
+): readonly PrintedCommand[] {
+  const file = getWorkFilePath('current.yaml')
+  return [
+    buildReadSecretCommand(context, 'yaml', redirectToFile(file)),
+    buildShellAssertion(
+      buildShellCommand('grep -q', 'ca.key:', toInputFileArgument(file)),
+      'the Secret has no keys.',
+    ),
+    ...buildRenameToBackupCommands(context, file, extension, label),
+  ]
+}
+
+function buildFileChecks(context: RunbookContext): readonly PrintedCommand[] {
+  const secret = `${context.config.release.namespace}/${getSecretAndLeaseNames(context).certificatesSecret}`
+  const readIdentity = buildReadFileCommand('jsonpath={.kind}/{.metadata.namespace}/{.metadata.name}')
+  const readKey = buildReadFileCommand(
+    concatShellWords('jsonpath={.data.', wordWithShellVariables('$key'), '}'),
+  )
+  const keyCheck = buildShellAssertion(shellCode`test -n "$(${readKey})"`, 'the file lacks a key.')
+  return [
+    buildShellAssertion(
+      shellCode`test "$(${readIdentity})" = ${`Secret/${secret}`}`,
+      `the file is not a copy of the Secret ${secret}.`,
+    ),
+    shellCode`for key in 'ca\.crt' 'ca\.key' 'sa\.key'; do${indentCommands([keyCheck])}done`,
+  ]
+}
+
+/** A namespace that was deleted and created again is newer than every Secret that it had before. */
+function buildNewNamespaceCheck(context: RunbookContext): readonly PrintedCommand[] {
+  const timeOutput = 'jsonpath={.metadata.creationTimestamp}'
+  const { namespace } = context.config.release
+  return [
+    assignShellVariable('secret_time', buildReadFileCommand(timeOutput)),
+    assignShellVariable(
+      'namespace_time',
+      kubectlWithoutNamespace(context, 'get', 'namespace', namespace, ['--output', timeOutput]),
+    ),
+    buildShellAssertion(
+      shellCode`test -n "$secret_time" && expr "$namespace_time" '>' "$secret_time" >/dev/null`,
+      'the namespace was not recreated after these certificates were issued.',
+    ),
+  ]
+}
+
+/**
+ * The file may come from an older virtual cluster with the same name on another host cluster. A new
+ * installation has no workloads outside kube-system, unless a GitOps tool has already deployed some.
+ */
+function buildNotInUseCheck(context: RunbookContext): readonly PrintedCommand[] {
+  const { kindAndName } = context.controlPlane
+  const selector = `vcluster.loft.sh/managed-by=${context.config.release.name},vcluster.loft.sh/namespace!=kube-system`
+  const readReplicas = kubectl(context, 'get', kindAndName, ['--output', 'jsonpath={.spec.replicas}'])
+  return [
+    assignShellVariable(
+      'workloads',
+      kubectl(context, 'get', 'pod,pvc', ['--selector', selector], ['--output', 'name']),
+    ),
+    buildShellAssertion(
+      shellCode`test -z "$workloads" || test "$(${readReplicas})" = 0`,
+      `this virtual cluster has workloads. To restore over them, first scale ${kindAndName} to 0.`,
+    ),
+  ]
+}
+
+/** `replace --force` would delete the current Secret before the API server has accepted the saved one. */
+function buildWriteSecretCommands(context: RunbookContext): readonly PrintedCommand[] {
+  const file = getWorkFilePath('saved.yaml')
+  const fileOption = ['--filename', toInputFileArgument(file)] as const
+  const create = indentCommands([kubectl(context, 'create', fileOption)])
+  const replace = indentCommands([
+    ...buildSaveCommands(context, '.replaced-certs.yaml', 'Replaced'),
+    kubectl(context, 'replace', fileOption),
+  ])
+  return [
+    buildReadFileCommand('yaml', redirectToFile(file)),
+    shellCode`if test -z "$current"; then${create}else${replace}fi`,
+  ]
+}
+
+function buildReadSecretCommand(
+  context: RunbookContext,
+  output: string,
+  ...parts: readonly CommandPart[]
+): PrintedCommand {
+  const { certificatesSecret } = getSecretAndLeaseNames(context)
+  return kubectl(context, 'get', `secret/${certificatesSecret}`, ['--output', output], ...parts)
+}
+
+/** With `--local`, kubectl only reads the file. */
+function buildReadFileCommand(output: ShellWord, ...parts: readonly CommandPart[]): PrintedCommand {
+  return buildShellCommand(
+    'kubectl patch',
+    ['--local'],
+    ['--filename', savedFile],
+    ['--type', 'merge'],
+    ['--patch', output === 'yaml' ? detachPatch : '{}'],
+    ['--output', output],
+    ...parts,
+  )
+}
