@@ -38,7 +38,7 @@ test('no other chapter asks for the context, and neither do commands that name t
   const asking = buildRunbook(await runbookCase('0.36', {})).sections.filter(({ blocks }) =>
     commandsIn(blocks).join().includes('HOST_CONTEXT'),
   )
-  expect(asking.map(({ id }) => id)).toEqual(['restore', 'remove'])
+  expect(asking.map(({ id }) => id)).toEqual(['restore', 'lost-namespace', 'remove'])
   expect(
     commandsIn(buildDataRestoreBlocks({ ...(await factsOf({})), context: 'prod' })).join(),
   ).not.toContain('HOST_CONTEXT')
