@@ -8,18 +8,22 @@ import { messageOf } from './rehearsal/programs.ts'
 import { exitUnrehearsed, type RehearsalEntry, rehearseEntries, stopRequested } from './rehearsal/runner.ts'
 import { scenariosOfDatabases } from './rehearsal/scenarios/database.ts'
 import { scenariosOfEtcd } from './rehearsal/scenarios/etcd.ts'
-import { scenariosOfEveryStore } from './rehearsal/scenarios/every-store.ts'
+import { firstRestore, scenariosOfEveryStore } from './rehearsal/scenarios/every-store.ts'
+import { lostNamespaceScenarios } from './rehearsal/scenarios/lost-namespace.ts'
 import { scheduledScenarios } from './rehearsal/scenarios/scheduled.ts'
+import { stoppedEtcdRestore, stoppedSqliteRestores } from './rehearsal/scenarios/stopped-restore.ts'
 import { rehearse, type Scenario, type Settings } from './rehearsal/stage.ts'
 import { databaseOf } from './rehearsal/stores/database.ts'
 import { mariadb, postgresql } from './rehearsal/stores/dialects.ts'
 import { etcdIn } from './rehearsal/stores/etcd.ts'
+import { sqlite } from './rehearsal/stores/sqlite.ts'
 import type { Store, StoreKind } from './rehearsal/stores/store.ts'
 import { type Shell, shells } from './rehearsal/terminal.ts'
 
 /**
  * `npm run test:rehearsal -- --kubeconfig FILE --etcd FOLDER`: runs the backups, restores and repairs that
- * the command line prints against real etcd, PostgreSQL and MariaDB, and compares the data.
+ * the command line prints against real etcd, PostgreSQL and MariaDB, and compares the data. For SQLite, the
+ * vCluster CLI is a stand-in.
  *
  *   --kubeconfig FILE  the file that `scripts/test/drills/lab.sh start` wrote
  *   --etcd FOLDER      contains etcd, etcdctl and etcdutl (`scripts/test/rehearsal/get-etcd.sh`); repeat it
@@ -70,30 +74,35 @@ const settings: Settings = {
 
 const entriesOf = <Kind extends Store>(
   kind: StoreKind<Kind>,
-  own: readonly Scenario<Kind>[],
+  scenarios: readonly Scenario<Kind>[],
 ): RehearsalEntry[] =>
-  [...scenariosOfEveryStore, ...own].map((scenario) => ({
+  scenarios.map((scenario) => ({
     id: `${kind.id}/${scenario.id}`,
     run: () => rehearse(settings, kind, scenario),
   }))
 
+const etcdScenarios = [
+  ...scenariosOfEveryStore,
+  ...scenariosOfEtcd,
+  ...lostNamespaceScenarios,
+  stoppedEtcdRestore,
+  ...scheduledScenarios.map((scenario) => ({ ...scenario, chart: options.chart })),
+]
 const failingEtcd = (reason: string): RehearsalEntry[] =>
-  [...scenariosOfEveryStore, ...scenariosOfEtcd, ...scheduledScenarios].map(({ id }) => ({
+  etcdScenarios.map(({ id }) => ({
     id: `etcd/${id}`,
     run: () => Promise.reject(new Error(reason)),
   }))
 
-const scheduled = scheduledScenarios.map((scenario) => ({ ...scenario, chart: options.chart }))
 const entries = options.etcd
   ? []
   : failingEtcd('pass --etcd with a folder that contains etcd, etcdctl and etcdutl')
 for (const folder of options.etcd ?? []) {
   const kind = await etcdIn(folder).catch(messageOf)
-  entries.push(
-    ...(typeof kind === 'string' ? failingEtcd(kind) : entriesOf(kind, [...scenariosOfEtcd, ...scheduled])),
-  )
+  entries.push(...(typeof kind === 'string' ? failingEtcd(kind) : entriesOf(kind, etcdScenarios)))
 }
 for (const dialect of [postgresql, mariadb])
-  entries.push(...entriesOf(databaseOf(dialect), scenariosOfDatabases))
+  entries.push(...entriesOf(databaseOf(dialect), [...scenariosOfEveryStore, ...scenariosOfDatabases]))
+entries.push(...entriesOf(sqlite, [firstRestore, ...lostNamespaceScenarios, ...stoppedSqliteRestores]))
 
 await rehearseEntries(settings.client, entries, options.only)

@@ -26,9 +26,9 @@ interface Diagnosis {
   }[]
 }
 
-/** `helm upgrade` would download the chart, and the release already has the version of the backup. */
+/** An upgrade would download the chart or the CLI, and both already have the version of the backup. */
 const blocksOf = (steps: readonly Step[]): readonly string[] =>
-  steps.flatMap(({ commands = [] }) => commands).filter((block) => !block.includes('helm upgrade'))
+  steps.flatMap(({ commands = [] }) => commands).filter((block) => !/(?:helm|vcluster) upgrade/.test(block))
 
 export async function printedByPlan(
   release: Release,

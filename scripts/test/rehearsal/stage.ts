@@ -10,6 +10,7 @@ import { createNetwork } from './kubelet/network.ts'
 import { printedByPlan, type Procedures } from './printed.ts'
 import { findProgram, messageOf, waitFor } from './programs.ts'
 import { createRelease, type Release, removeNamespace } from './release.ts'
+import { loadCertificates } from './stores/certificates.ts'
 import { account, type Store, type StoreKind } from './stores/store.ts'
 import { openTerminal, type Shell, type Terminal } from './terminal.ts'
 
@@ -33,6 +34,8 @@ export interface Stage<Kind extends Store = Store> {
   readonly shim: Shim
   readonly interrupter: Interrupter
   readonly terminal: Terminal
+  /** Opens another one in the same directory. */
+  readonly openTerminal: () => Promise<Terminal>
   /** The terminal's current directory. */
   readonly directory: string
   readonly judge: Judge
@@ -67,7 +70,8 @@ export async function rehearse<Kind extends Store>(
 ): Promise<void> {
   const { lab, client, cli } = settings
   const { shell = settings.shell } = scenario
-  for (const program of ['kubectl', 'helm', 'script', shell, ...kind.programs]) findProgram(program)
+  for (const program of ['kubectl', 'helm', 'script', 'openssl', shell, ...kind.programs])
+    findProgram(program)
   const release = await createRelease(lab, client, cli)
   const cleanups: Cleanup[] = [() => removeNamespace(client, release.namespace)]
   try {
@@ -112,7 +116,7 @@ async function setStage<Kind extends Store>(
   cleanups.push(store.close)
   scenario.prepare?.(store)
   const judge = createJudge(release, store)
-  const { startControlPlane } = judge
+  const startControlPlane = async () => (await loadCertificates(client, release)) && judge.startControlPlane()
   const kubelet = startKubelet({
     client,
     namespace,
@@ -134,23 +138,30 @@ async function setStage<Kind extends Store>(
 
   const shim = createShim(join(folder, 'shim'), { lab, kubeletFolder })
   const interrupter = createInterrupter(join(folder, 'ctrl-c'))
-  const terminal = await openTerminal({
+  const terminalOptions = {
     shell: scenario.shell ?? settings.shell,
     cwd: directory,
     transcript: join(folder, 'transcript.txt'),
     env: {
       ...env,
+      ...store.env,
       ...shim.env,
       ...interrupter.env,
-      PATH: [interrupter.folder, shim.folder, etcdFolder, env['PATH']].filter(Boolean).join(delimiter),
+      PATH: [interrupter.folder, shim.folder, etcdFolder, store.env?.['PATH'], env['PATH']]
+        .filter(Boolean)
+        .join(delimiter),
       TMPDIR: temporary,
       // A command without a host must not reach a server of this machine.
       PGHOST: temporary,
       MYSQL_UNIX_PORT: join(temporary, 'socket'),
     },
-  })
-  cleanups.push(terminal.close)
-  terminal.password = account.password
+  }
+  async function addTerminal(): Promise<Terminal> {
+    const terminal = await openTerminal(terminalOptions)
+    cleanups.push(terminal.close)
+    terminal.password = account.password
+    return terminal
+  }
   return {
     settings,
     release,
@@ -158,7 +169,8 @@ async function setStage<Kind extends Store>(
     kubelet,
     shim,
     interrupter,
-    terminal,
+    terminal: await addTerminal(),
+    openTerminal: addTerminal,
     directory,
     judge,
     printed,

@@ -1,3 +1,4 @@
+import { basename } from 'node:path'
 import { account } from './stores/store.ts'
 import { lastLines, type Terminal } from './terminal.ts'
 
@@ -21,7 +22,12 @@ export async function followBlocks(
     if (block.includes("VOLUME='VOLUME'")) continue
     const name = chosenBackup ?? backup ?? 'NAME'
     const member = block.includes("MEMBER='POD'") ? newestMember(terminal.lastOutput()) : 'POD'
+    // A download from a bucket keeps the name of the object.
+    if (block.includes("ARCHIVE='FILE'"))
+      await terminal.paste(`cp "$BUCKETS"/'${name.replace('s3://', '')}' .`)
     const filled = block
+      .replace("SNAPSHOTS='oci://REGISTRY/REPOSITORY'", "SNAPSHOTS='s3://backups/shop'")
+      .replace("ARCHIVE='FILE'", `ARCHIVE='${basename(name)}'`)
       .replace("HOST_CONTEXT='CONTEXT'", "HOST_CONTEXT='lab'")
       .replace("DB_USER='USER'", `DB_USER='${account.user}'`)
       .replace("BACKUP='NAME'", `BACKUP='${name}'`)

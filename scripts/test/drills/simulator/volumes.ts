@@ -55,6 +55,7 @@ export async function simulateVolumes(client: LabClient, { silent = [] }: Faults
     if (isDue && !silent.includes(storageClass.provisioner))
       await provision(client, claim, storageClass.provisioner)
   }
-  for (const { metadata, status } of await client.list<PersistentVolume>(volumesPath))
-    if (status.phase === 'Released') await client.send('DELETE', `${volumesPath}/${metadata.name}`)
+  for (const { metadata, spec, status } of await client.list<PersistentVolume>(volumesPath))
+    if (status.phase === 'Released' && spec.persistentVolumeReclaimPolicy === 'Delete')
+      await client.send('DELETE', `${volumesPath}/${metadata.name}`)
 }

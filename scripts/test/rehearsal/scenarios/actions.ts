@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { extname, join } from 'node:path'
+import { basename, extname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { State } from '../judge.ts'
 import type { Stage } from '../stage.ts'
@@ -19,7 +19,7 @@ export async function backUp({ terminal, printed, directory }: Stage, state: Sta
   const { backup: name, failure } = await followBlocks(terminal, printed.backup)
   if (failure) throw new Error(`the backup of "${state.name}" failed with ${failure}`)
   if (!name) throw new Error('the backup did not print "Backup: NAME"')
-  const file = join(directory, name)
+  const file = join(directory, basename(name))
   return { name, file, bytes: readFileSync(file), state }
 }
 

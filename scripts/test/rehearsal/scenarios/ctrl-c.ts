@@ -4,6 +4,7 @@ import type { Scenario, Stage } from '../stage.ts'
 import type { Store } from '../stores/store.ts'
 import { followBlocks } from '../user.ts'
 import { backUp, changeAndBackUp, expectIntact, restore, tryRestore } from './actions.ts'
+import { addWorkloadVolume } from './workload-volume.ts'
 
 /** The same scenario in both shells, which treat traps differently. */
 export const inBashAndZsh = <Kind extends Store>(
@@ -54,22 +55,6 @@ async function interruptBackups(stage: Stage): Promise<void> {
     await restore(stage, backup, `${when}, a second run and its restore`)
     state = await judge.change(`the change ${when}`)
   }
-}
-
-/** Adds a bound claim like those that the syncer creates. Its volume has the name of the namespace. */
-async function addWorkloadVolume({ settings: { client }, release }: Stage): Promise<void> {
-  const { name, namespace } = release
-  const size = { storage: '1Gi' }
-  const spec = { accessModes: ['ReadWriteOnce'], storageClassName: '' }
-  await client.send('POST', '/api/v1/persistentvolumes', {
-    metadata: { name: namespace },
-    spec: { ...spec, capacity: size, csi: { driver: 'none.example', volumeHandle: namespace } },
-  })
-  await client.send('POST', `/api/v1/namespaces/${namespace}/persistentvolumeclaims`, {
-    metadata: { name: 'orders', labels: { 'vcluster.loft.sh/managed-by': name } },
-    spec: { ...spec, resources: { requests: size }, volumeName: namespace },
-  })
-  await release.kubectl('wait', 'pvc/orders', '--for=jsonpath={.status.phase}=Bound', '--timeout=1m')
 }
 
 async function interruptRestores(stage: Stage): Promise<void> {

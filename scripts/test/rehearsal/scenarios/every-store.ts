@@ -11,15 +11,17 @@ import {
 } from './actions.ts'
 import { ctrlCScenarios } from './ctrl-c.ts'
 
-export const scenariosOfEveryStore: readonly Scenario[] = [
-  {
-    id: 'first-restore',
-    async play(stage) {
-      const backup = await changeAndBackUp(stage, 'backup')
-      await stage.judge.change('later')
-      await restore(stage, backup)
-    },
+export const firstRestore: Scenario = {
+  id: 'first-restore',
+  async play(stage) {
+    const backup = await changeAndBackUp(stage, 'backup')
+    await stage.judge.change('later')
+    await restore(stage, backup)
   },
+}
+
+export const scenariosOfEveryStore: readonly Scenario[] = [
+  firstRestore,
   {
     id: 'repeated-restores',
     async play(stage) {

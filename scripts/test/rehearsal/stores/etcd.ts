@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
 import { request } from 'node:https'
 import { join, resolve } from 'node:path'
@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers'
 import type { PodNetwork } from '../kubelet/network.ts'
 import { messageOf, outputOf } from '../programs.ts'
 import type { Release } from '../release.ts'
-import { createCertificates } from './certificates.ts'
+import { readLoadedCertificate } from './certificates.ts'
 import { currentCharts, type Data, isSameData, type Store, type StoreKind } from './store.ts'
 
 export interface Etcd extends Store {
@@ -36,24 +36,23 @@ export async function etcdIn(folder: string): Promise<StoreKind<Etcd>> {
   const [version] = /\d+\.\d+/.exec(await outputOf([join(etcdFolder, 'etcd'), '--version'])) ?? []
   return {
     id: `etcd-${version}`,
-    programs: ['openssl', 'unshare', 'mount', 'busybox', 'tar'],
+    programs: ['unshare', 'mount', 'busybox', 'tar'],
     etcdFolder,
     charts: version === '3.5' ? chartsOfOldEtcd : currentCharts,
-    open: openEtcd,
+    open: (release, network) => Promise.resolve(openEtcd(release, network)),
   }
 }
 
 const base64 = (value: string) => Buffer.from(value).toString('base64')
 
 /** Uses the JSON gateway of etcd, so that the result does not depend on the shim or on etcdctl. */
-async function openEtcd(release: Release, network: PodNetwork): Promise<Etcd> {
-  const folder = await createCertificates(release)
-  const file = (name: string) => readFileSync(join(folder, name))
-  const tls = { ca: file('etcd-ca.crt'), cert: file('etcd-server.crt'), key: file('etcd-server.key') }
+function openEtcd(release: Release, network: PodNetwork): Etcd {
+  const file = (name: string) => readLoadedCertificate(release, name)
   const members = () => Array.from({ length: etcd.size }, (_, ordinal) => memberName(release, ordinal))
 
   async function call<Answer>(member: string, path: string, body: object): Promise<Answer> {
     const url = `https://${network.addressOf(member)}:2379/v3/${path}`
+    const tls = { ca: file('etcd-ca.crt'), cert: file('etcd-server.crt'), key: file('etcd-server.key') }
     const options = { ...tls, method: 'POST', servername: 'localhost', agent: false }
     const response = await new Promise<IncomingMessage>((answer, reject) => {
       request(url, { ...options, signal: AbortSignal.timeout(8000) }, answer)

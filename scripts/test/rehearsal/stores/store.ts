@@ -13,6 +13,8 @@ export interface Change {
 export interface Store {
   /** The values of a virtual cluster that uses this store. */
   readonly values: object
+  /** Variables for the terminal. `PATH` is added to its own. */
+  readonly env?: Readonly<Record<string, string>>
   readonly write: (change: Change) => Promise<void>
   /** @throws unless the whole store is healthy, and all of its members agree */
   readonly read: () => Promise<Data>
