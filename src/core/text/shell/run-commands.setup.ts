@@ -16,16 +16,16 @@ const backupContent = '/registry/namespaces/kube-system'
 /** What each stand-in prints, so that later commands find what they look for. */
 const outputs: Readonly<Record<string, string>> = {
   kubectl: `${leader}-external-vcluster-controller`,
-  vcluster: 'Completed',
+  vcluster: 'Completed. Successfully restored snapshot',
   base64: 'e30K',
   gzip: `${backupContent} -- Dump completed`,
   pg_restore: backupContent,
-  tee: 'Successfully restored snapshot',
   tar: '/vcluster/mappings/pod',
 }
 
 /** A stand-in that records its arguments. Calls that begin with `$failing` fail. Argo CD is always idle. */
 const stub = (program: string): string => `${program}() {
+  case "${program} $*" in 'tee -a /dev/stderr') sed ''; return ;; esac
   input=''
   case "$*" in
     *--filename=-*) while IFS= read -r line || test -n "$line"; do input="$input$line

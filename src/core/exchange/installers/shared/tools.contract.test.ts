@@ -113,7 +113,7 @@ describe('runbook and diagnosis use the same commands', () => {
     ]
     const around = all.map((commands) => {
       const index = commands.findIndex((text) =>
-        /^(?:vcluster restore|kubectl delete "pvc\/\$claim") /.test(text),
+        /^(?:\{ vcluster restore|kubectl delete "pvc\/\$claim") /.test(text),
       )
       expect(index).toBeGreaterThanOrEqual(0)
       return [
