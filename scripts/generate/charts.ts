@@ -6,8 +6,8 @@ import { copyPublishedCharts } from './charts/published-charts.ts'
 import { storeCharts } from './charts/store-charts.ts'
 
 /**
- * `npm run charts -- --out FOLDER [options]`: adds vCluster charts to a folder of the site, so that the page can
- * offer them. Never removes one. Exits with 1 if anything failed.
+ * `npm run charts -- --out FOLDER [options]`: adds vCluster charts to a folder of the site, so that the page
+ * can offer them. Never removes one. Exits with 1 if anything failed.
  *
  *   --site URL     first copies the charts of the published site
  *   --repo URL     adds the releases of this repository that we render like `helm` from the PATH (or HELM)

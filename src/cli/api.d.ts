@@ -202,7 +202,9 @@ export interface Plan {
   }[]
   /** Whether something changes that is not checked. `installerChanges` or `versionNotChecked` names it. */
   readonly isUnknown: boolean
-  /** For a chart that is newer than the rules: sentences on what is not checked, and links to release notes. */
+  /**
+   * For a chart that is newer than the rules: sentences on what is not checked, and links to release notes.
+   */
   readonly versionNotChecked?: readonly string[]
   /**
    * The fields of a HelmRelease, Application, `helm_release` or Helmfile that change, or that give the change

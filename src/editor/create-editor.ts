@@ -92,7 +92,8 @@ export function createEditor(
     overflowWidgetsDomNode: popupLayer,
   })
   // The editor's height changes while the user types, as the diagram above it and the message below it do.
-  // This keeps the cursor in view, unless the editor has scrolled elsewhere, as to the lines of a merged paste.
+  // This keeps the cursor in view, unless the editor has scrolled elsewhere, as to the lines of a merged
+  // paste.
   let lastHeight = editor.getLayoutInfo().height
   editor.onDidLayoutChange(({ height }) => {
     const cursor = editor.hasTextFocus() ? editor.getPosition() : null

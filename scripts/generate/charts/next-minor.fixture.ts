@@ -3,8 +3,8 @@ import { type Catalog, chartMinorsNewestFirst } from '../../../src/core/chart/ca
 import type { ChartTexts } from '../../../src/core/chart/package/charts.fixture.ts'
 import { setAtPath } from '../../../src/core/text/values/tree.ts'
 
-// A made-up release of the minor version after the newest built-in one. It has the settings of that chart, the
-// new `courage.enabled` and `courage.level`, and small templates of our own.
+// A made-up release of the minor version after the newest built-in one. It has the settings of that chart,
+// the new `courage.enabled` and `courage.level`, and small templates of our own.
 
 const [newestMinor = ''] = chartMinorsNewestFirst
 export const nextMinor = newestMinor.replace(/\d+$/, (number) => String(Number(number) + 1))

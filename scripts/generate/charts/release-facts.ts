@@ -12,7 +12,9 @@ const downloadText = async (url: string): Promise<string> =>
 export const downloadSupportTable = ({ sources }: Job): Promise<string> =>
   downloadText(`${sources}/vcluster-docs/main/docs/_partials/vcluster_supported_versions.mdx`)
 
-/** Adds what packages do not contain. If a source fails, the entries keep what they have until the next run. */
+/**
+ * Adds what packages do not contain. If a source fails, the entries keep what they have until the next run.
+ */
 export async function addReleaseFacts(
   job: Job,
   charts: readonly StoredChart[],

@@ -58,7 +58,10 @@ function packForHelm(texts: ChartTexts): Uint8Array {
   return data
 }
 
-/** Serves the files on loopback, and runs the job. Our engine stands in for Helm, which `npm test` does not need. */
+/**
+ * Serves the files on loopback, and runs the job. Our engine stands in for Helm, which `npm test` does not
+ * need.
+ */
 export async function runDailyJob(files: Files, options: Pick<Job, 'folder' | 'today'> & Partial<Job>) {
   const address = await serveFiles(files)
   const warnings: string[] = []

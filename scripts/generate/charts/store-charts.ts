@@ -15,8 +15,8 @@ import { compareWithBuiltIn, compareWithHelm, identifyEngine } from './verify.ts
 const firstUnrecordedVersion = parseVersion('0.37.0')
 
 /**
- * Brings the packages and the `index.json` of a folder up to date with a Helm repository. Links name packages by
- * their content, so none is ever removed. Each is checked once, and again after our rendering has changed.
+ * Brings the packages and the `index.json` of a folder up to date with a Helm repository. Links name packages
+ * by their content, so none is ever removed. Each is checked once, and again after our rendering has changed.
  */
 export async function storeCharts(job: Job): Promise<readonly StoredChart[]> {
   const engine = identifyEngine()

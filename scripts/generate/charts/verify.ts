@@ -70,8 +70,8 @@ export async function compareWithHelm(
 }
 
 /**
- * Returns how the built-in chart of the same release differs from a verified package; null if it does not, or if
- * there is none. Our engine stands in for Helm, which leaves time for all recorded values.
+ * Returns how the built-in chart of the same release differs from a verified package; null if it does not, or
+ * if there is none. Our engine stands in for Helm, which leaves time for all recorded values.
  */
 export async function compareWithBuiltIn(opened: OpenedChartPackage): Promise<string | null> {
   const builtIn = await loadChartOfMinor(toMinor(opened.version))
@@ -92,7 +92,8 @@ export async function compareWithBuiltIn(opened: OpenedChartPackage): Promise<st
 
 async function listStartingPoints(opened: OpenedChartPackage): Promise<readonly Input[]> {
   const config = { ...defaultConfig, chart: opened.catalog.minor }
-  // As in the page, they leave out the settings that a listed chart has removed. Otherwise both sides would only reject them.
+  // As in the page, they leave out the settings that a listed chart has removed. Otherwise both sides would
+  // only reject them.
   const listed = [{ version: opened.version, id: config.chart, file: '' }]
   provideChartSource(() => ({ listed, openPackage: () => Promise.resolve(opened) }))
   await loadChartOfMinor(config.chart)
@@ -131,7 +132,10 @@ function findDifference(inputs: readonly Input[], renderOurs: Render, renderWant
   return null
 }
 
-/** The schema without descriptions and references, because the built-in ones name their definitions differently. */
+/**
+ * The schema without descriptions and references, because the built-in ones name their definitions
+ * differently.
+ */
 function expandSchema(catalog: Catalog): Json {
   const { $defs: definitions, ...root } = factsOf(
     { ...catalog, schema: getSchemaOfExactVersion(catalog) },

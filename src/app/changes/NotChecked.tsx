@@ -24,7 +24,9 @@ interface NotCheckedProps {
   readonly analysis: ChangeAnalysis | null
 }
 
-/** Lists what the page does not check: versions that are newer than its rules, and fields of the installer. */
+/**
+ * Lists what the page does not check: versions that are newer than its rules, and fields of the installer.
+ */
 export function NotChecked({ report, analysis }: NotCheckedProps): React.JSX.Element | null {
   const installerId = useWizard(({ config }) => resolveInstaller(config).tool)
   const hasOwnFile = installerTraitsById[installerId].mainFile !== undefined

@@ -170,8 +170,8 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
 }
 
 /**
- * Most keys change only the line of their field, which is highlighted already. Parsing and comparing the files
- * would only delay their paint. Returns null for any other change.
+ * Most keys change only the line of their field, which is highlighted already. Parsing and comparing the
+ * files would only delay their paint. Returns null for any other change.
  */
 function keepFieldHighlight(oldText: string, newText: string): EditorHighlight | null {
   const highlight = getCurrentHighlight()

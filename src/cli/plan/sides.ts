@@ -74,7 +74,8 @@ export async function readSide(
   for (const pathOrText of pathsOrTexts) sources.push(await readPathOrText(io, pathOrText))
 
   const importResult = await importSources(io, sources, conversionMinor)
-  // A plan never uses an older chart for a missing package, as the usual remark says. `loadChange` has its own.
+  // A plan never uses an older chart for a missing package, as the usual remark says. `loadChange` has its
+  // own.
   printRemarksAndGetRelease(
     io,
     sources,

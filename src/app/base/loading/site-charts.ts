@@ -11,7 +11,8 @@ import {
 } from '../../../core/index.ts'
 
 // Gives the core the releases that are published with the site, in `charts/`. Saved work depends on them, so
-// the page keeps copies. The service worker cannot: it misses the first visit, and each build has a new cache.
+// the page keeps copies. The service worker cannot: it misses the first visit, and each build has a new
+// cache.
 
 const cacheName = 'vcluster-wizard.charts'
 const listFileName = 'index.json'

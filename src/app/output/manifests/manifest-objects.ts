@@ -98,7 +98,9 @@ export function getWorkloadsFirstRank(object: DisplayedManifest): number {
   return workloadKinds.has(object.kind) ? sortRanks.workload : sortRanks.other
 }
 
-/** Returns the number that each shown line has in the download; null for the decoded lines, which it lacks. */
+/**
+ * Returns the number that each shown line has in the download; null for the decoded lines, which it lacks.
+ */
 export function listDownloadLineNumbers(objects: readonly DisplayedManifest[]): readonly (number | null)[] {
   let nextNumber = 1
   return objects.flatMap(({ object, text }) => {

@@ -85,8 +85,8 @@ export function estimateFailoverSecondsRange({
 }
 
 /**
- * Checks whether the control plane elects a leader. `chartMinor` is 37 for 0.37. One replica does so in 0.37.7
- * and 0.38.0, but not in 0.37.0-rc.1. The first such release is unknown, so all of 0.37 counts.
+ * Checks whether the control plane elects a leader. `chartMinor` is 37 for 0.37. One replica does so in
+ * 0.37.7 and 0.38.0, but not in 0.37.0-rc.1. The first such release is unknown, so all of 0.37 counts.
  * Source: loft-sh/vcluster cmd/vcluster/cmd/start.go.
  * @checked 2026-12-29
  */

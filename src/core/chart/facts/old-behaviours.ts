@@ -44,8 +44,8 @@ const oldBehaviours = {
   /** The policies for workloads and DNS are created even with private nodes, where they have no effect. */
   'workload-policies-with-private-nodes': { since: '0.31.0', fixedIn: ['0.33.2'] },
   /**
-   * The network policies select the host's DNS pods only by `k8s-app: kube-dns`. Source: commit 71592e74. We do
-   * not know whether it was copied to 0.37.
+   * The network policies select the host's DNS pods only by `k8s-app: kube-dns`. Source: commit 71592e74. We
+   * do not know whether it was copied to 0.37.
    */
   'one-host-dns-label': { fixedIn: ['0.38.0'] },
 } as const satisfies Record<string, AffectedVersions>

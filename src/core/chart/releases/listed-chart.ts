@@ -42,7 +42,9 @@ const fileNamePattern = /^[\w.+-]+\.tgz$/
 const minorPattern = /^\d+\.\d+$/
 const imagePattern = /^\w[\w./:@+-]*$/
 
-/** Reads the parsed JSON of a list, newest first. Invalid entries and invalid optional fields are left out. */
+/**
+ * Reads the parsed JSON of a list, newest first. Invalid entries and invalid optional fields are left out.
+ */
 export function parseListedCharts(json: unknown): ListedChart[] {
   if (!Array.isArray(json)) return []
   return (json as Json[]).flatMap((entry) => parseEntry(entry) ?? []).toSorted(compareNewestFirst)

@@ -29,7 +29,9 @@ export function createScalarSpellingFinder(text: string): ScalarSpellingFinder {
 
 const maxItemLength = 1000
 
-/** Returns the rest of the node's line without its comment, if that starts with a plain key and gives `map`. */
+/**
+ * Returns the rest of the node's line without its comment, if that starts with a plain key and gives `map`.
+ */
 function findOneLineMap(text: string, { startAfterAnchorAndTag: start }: YamlNode, map: Json): string | null {
   const [line = ''] = text.slice(start, start + maxItemLength).split(/[\r\n]|\s#/, 1)
   if (!/^[\w-]/.test(line)) return null

@@ -76,7 +76,8 @@ export function isFailureToleranceMissed(state: ConfigWithView): boolean {
 }
 
 /**
- * Returns a text such as "May stop if a node fails". The list of steps, the summary and the diagram all use it.
+ * Returns a text such as "May stop if a node fails". The list of steps, the summary and the diagram all use
+ * it.
  */
 export function describeMissedFailureTolerance(intendedTolerance: number): string {
   if (intendedTolerance === 1) return t`May stop if a node fails`

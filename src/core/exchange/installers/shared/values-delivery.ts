@@ -11,8 +11,8 @@ export interface ValuesDelivery {
   readonly stdinText: string
   /**
    * Why the command names a file instead of containing the values: the tool `always` needs one, the values
-   * have a `secret`, their text is `unsuitable` for pasting, or the user has `preferred` one. Null if it needs
-   * no file.
+   * have a `secret`, their text is `unsuitable` for pasting, or the user has `preferred` one. Null if it
+   * needs no file.
    */
   readonly reasonForFile: 'always' | 'secret' | 'unsuitable' | 'preferred' | null
 }
