@@ -102,7 +102,7 @@ export function buildCommandContext(
     hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
     kubeContext: chooseCommandTarget(investigation).kubeContext,
     isCauseProven: isProven,
-    isOwnChartProven: identifyReleaseChart(investigation) === 'vcluster',
+    releaseChart: identifyReleaseChart(investigation),
     getRunbookSection: (sectionId) => buildRunbookSection(sectionId, investigation),
   }
 }

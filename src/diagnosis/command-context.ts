@@ -1,3 +1,4 @@
+import type { ReleaseChart } from './causes/release-chart.ts'
 import type { InstallerDetails } from '../core/index.ts'
 import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import { findHelmRecordNamespace } from '../core/exchange/installers/tools.ts'
@@ -54,8 +55,8 @@ export interface CommandContext extends DiagnosedInstallation {
    * change the cluster.
    */
   readonly isCauseProven: boolean
-  /** The release is known to use vCluster's own chart, so steps may include Helm commands that change it. */
-  readonly isOwnChartProven: boolean
+  /** Steps may include Helm commands that change the release only if it uses vCluster's own chart. */
+  readonly releaseChart: ReleaseChart
   /** Returns a section of this cluster's runbook; empty if its values are unknown. */
   readonly getRunbookSection: (sectionId: 'back-up' | 'restore') => readonly RunbookBlock[]
 }

@@ -85,7 +85,7 @@ const repairs = [false, true].flatMap((isEmbedded) =>
         }),
         hasEmbeddedEtcd: isEmbedded,
         isCauseProven: true,
-        isOwnChartProven: true,
+        releaseChart: 'vcluster',
         getRunbookSection: (id) => ofEtcd.find((section) => section.id === id)?.blocks ?? [],
       }),
     ),

@@ -57,9 +57,10 @@ export function buildRepairInstructions(
 ): readonly FormattedInstruction[] {
   const repairContext = buildRepairContext(steps, commandContext)
   const expanded = expandSteps(steps, repairContext)
-  const instructions = commandContext.isOwnChartProven
-    ? insertVersionLookup(expanded, repairContext)
-    : expanded.map(leaveReleaseToUser)
+  const instructions =
+    commandContext.releaseChart === 'vcluster'
+      ? insertVersionLookup(expanded, repairContext)
+      : expanded.map((instruction) => leaveReleaseToUser(instruction, commandContext))
   return wrapInGitOpsPause(instructions, repairContext).map(formatInstruction)
 }
 
@@ -234,11 +235,16 @@ function insertVersionLookup(
 }
 
 /** Removes the commands that change a Helm release from an instruction. */
-function leaveReleaseToUser(instruction: Instruction): Instruction {
+function leaveReleaseToUser(instruction: Instruction, { names, releaseChart }: CommandContext): Instruction {
   const { text, commands } = instruction
+  // Without a version, Helm would turn the repair into an upgrade to the newest chart.
+  const advice =
+    releaseChart === 'unknown' && hasKnownChartVersion(names)
+      ? t`If the release uses vCluster's own chart, pass ${`--version=${names.VERSION}`} to keep its version.`
+      : ''
   return {
     ...instruction,
-    text: commands.some(installsChart) ? joinSentences([text, buildDeployItYourselfStep().text]) : text,
+    text: commands.some(installsChart) ? joinSentences([text, buildDeployItYourselfStep(advice).text]) : text,
     commands: commands.filter((command) => !installsChart(command) && !changesHelmRelease(command)),
   }
 }

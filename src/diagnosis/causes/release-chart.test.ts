@@ -34,6 +34,14 @@ test.each<[chart: string, text: string, more: Partial<DiagnosisInput>]>([
   expect(answer).not.toContain('helm upgrade shop vcluster')
 })
 
+test('labels give the version to keep, but do not prove the chart', () => {
+  const labels =
+    'NAME   READY   AGE   LABELS\nshop   1/1     60s   app=vcluster,chart=vcluster-0.36.1,release=shop'
+  const answer = diagnose(`${conflict}\n${labels}`, { values: null })
+  expect(answer).toContain('own chart, pass --version=0.36.1')
+  expect(answer).not.toContain('helm upgrade')
+})
+
 test.each(['standalone', 'docker'] as const)('the installer %s has no Helm release to check', (tool) => {
   const text = 'Unable to connect to the server: x509: certificate is valid for localhost, not box.example'
   expect(diagnose(text, { installer: { tool } })).not.toContain('helm ')

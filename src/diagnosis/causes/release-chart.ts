@@ -10,7 +10,7 @@ import type { PrintedRow } from '../evidence/seen-object.ts'
 // the wrapper's objects and lose its values. Pods and their labels prove nothing: they look the same in both.
 
 /** `other` is a wrapper, a local folder or an unrelated chart. */
-type ReleaseChart = 'vcluster' | 'other' | 'unknown'
+export type ReleaseChart = 'vcluster' | 'other' | 'unknown'
 
 interface ChartMention {
   /** The release. Undefined for the rows of `helm history` that were pasted without their command. */
