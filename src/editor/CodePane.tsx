@@ -182,6 +182,8 @@ function showText(editor: Editor, text: string, autoFoldPattern: RegExp | undefi
   if (currentText === text) return
   const folds = carryOverFolds(currentText, text, readFolds(editor), autoFoldPattern)
   updateModelText(model, text)
+  // The first text pushes the cursor to its end, where it would open the last fold.
+  if (currentText === '') editor.setPosition({ lineNumber: 1, column: 1 })
   const currentFolds = readFolds(editor)
   const isUnchanged = ({ firstLine, lastLine }: FoldRange, index: number): boolean =>
     firstLine === currentFolds[index]?.firstLine && lastLine === currentFolds[index].lastLine
