@@ -49,7 +49,7 @@ function buildInstallBlocks(context: RunbookContext): readonly RunbookBlock[] | 
   const { licenceBlocks, isNamespaceCreated } = planLicenceSetup(context, installer)
   const stages = buildInstallStages(
     installMethod,
-    { config, isNamespaceCreated, chart: catalog, files, manifests: view.manifests },
+    { config, isNamespaceCreated, chart: catalog, files, manifests: view.manifests, stopsAtError: true },
     isGitOps(installer),
   )
   const stageBlocks = stages.map(({ commands, note }) =>

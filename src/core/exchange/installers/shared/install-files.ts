@@ -32,6 +32,8 @@ export interface InstallContext {
   readonly isNamespaceCreated?: boolean
   /** The objects to install, if they are rendered yet. */
   readonly manifests: readonly Manifest[]
+  /** Chains an installation of one stage with `&&`, which Windows PowerShell lacks. */
+  readonly stopsAtError?: boolean
 }
 
 /** How a tool installs its files. */
@@ -116,10 +118,10 @@ export function buildInstallStages(
   followsGit = false,
 ): readonly InstallStage[] {
   const etcdMembers = findNewEtcdMembers(context.manifests, context.config.release)
-  if (!etcdMembers)
-    return [
-      { commands: toolCommands.install(context).join('\n'), note: toolCommands.describeExpectedResult() },
-    ]
+  if (!etcdMembers) {
+    const commands = toolCommands.install(context).join(context.stopsAtError ? ' &&\n' : '\n')
+    return [{ commands, note: toolCommands.describeExpectedResult() }]
+  }
   const { statefulSetRef, count: memberCount } = etcdMembers
 
   const firstStage = {
