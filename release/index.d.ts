@@ -1,6 +1,6 @@
 /**
- * The checks of vCluster Wizard as functions. They read only their arguments, write nothing, and give the
- * same results as the command line and the page.
+ * The checks of vCluster Wizard as functions. They read only their arguments and the folder `charts`, write
+ * nothing, and give the same results as the command line and the page.
  *
  * Values are an object, or a text of any kind that the command line reads: a values file, a HelmRelease, an
  * Application and others.
@@ -10,8 +10,13 @@
 
 export type Values = string | Readonly<Record<string, unknown>>
 
+export interface WithCharts {
+  /** A folder with chart packages as `helm pull` saves them, for versions that are not built in. */
+  readonly charts?: string
+}
+
 /** The Helm release. An omitted option is read from the values text, or else gets its default. */
-export interface Release {
+export interface Release extends WithCharts {
   /** Chart version: `0.36`. */
   readonly chart?: string
   readonly name?: string
@@ -195,8 +200,12 @@ export interface Plan {
     readonly before: string | null
     readonly after: string | null
   }[]
-  /** Whether a field of the installer changes that is not checked. `installerChanges` names it. */
+  /** Whether something changes that is not checked. `installerChanges` or `versionNotChecked` names it. */
   readonly isUnknown: boolean
+  /**
+   * For a chart that is newer than the rules: sentences on what is not checked, and links to release notes.
+   */
+  readonly versionNotChecked?: readonly string[]
   /**
    * The fields of a HelmRelease, Application, `helm_release` or Helmfile that change, or that give the change
    * another effect.
@@ -453,5 +462,6 @@ export type Diagnosis =
 export declare function diagnose(
   text: string,
   options?: WithInstaller &
+    WithCharts &
     WithTeam & { readonly values?: Values; readonly name?: string; readonly namespace?: string },
 ): Promise<Diagnosis>
