@@ -46,7 +46,7 @@ const minFixedTextLength = 14
 
 /**
  * Loads the error messages of all minor versions. Source: the tags of loft-sh/vcluster, read by
- * scripts/vcluster-messages.ts.
+ * scripts/generate/vcluster-messages.ts.
  * @checked 2026-12-23
  */
 export async function loadMessages(): Promise<readonly KnownMessage[]> {

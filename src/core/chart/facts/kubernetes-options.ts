@@ -21,8 +21,8 @@ export interface OptionRow extends OptionAvailability {
 }
 
 /**
- * Feature gates, or the flags of one component. `scripts/kubernetes-options.ts` generates the tables, which
- * name their sources.
+ * Feature gates, or the flags of one component. `scripts/generate/kubernetes-options.ts` generates the
+ * tables, which name their sources.
  */
 export interface KubernetesOptionTable {
   /** The table covers all Kubernetes minor versions from `oldest` to `latest`. */

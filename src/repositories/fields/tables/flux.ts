@@ -17,8 +17,8 @@ import { createObjectTableFromSpec, labelAndAnnotationTable } from './metadata.t
 // - `harmless`: a change is ignored.
 // - `unchecked`: its effect is unknown. This is also the role of a field that is not listed.
 //
-// `harmlessOnlyFor(values, otherRole)` makes a field harmless if its value, as text, is one of `values`.
-// Any other value gets `otherRole`, which is `unchecked` by default.
+// `harmlessOnlyFor(values, roleOtherwise)` makes a field harmless if its value, as text, is one of `values`.
+// Any other value gets `roleOtherwise`, which is `unchecked` by default.
 //
 // `harmlessIfFalse` makes a field harmless while it is false, and `unchecked` otherwise.
 //
