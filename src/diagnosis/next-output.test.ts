@@ -90,8 +90,7 @@ test.each([
   ['Helm 3', 'cannot patch "ha-etcd" with kind StatefulSet', 'NAMESPACE'],
   ['Helm 4', 'server-side apply failed for object team/ha-etcd apps/v1, Kind=StatefulSet', 'team'],
 ])('a rejected upgrade of %s enlarges every claim and keeps the version', (_, start, namespace) => {
-  const steps =
-    stepsFor(`$ helm upgrade ha loft/vcluster
+  const steps = stepsFor(`$ helm upgrade ha loft/vcluster
 Error: UPGRADE FAILED: ${start}: StatefulSet.apps "ha-etcd" is invalid: spec: Forbidden: updates to statefulset spec for fields other than 'replicas' are forbidden
 NAME      READY   AGE   LABELS
 ha-etcd   3/3     60s   app=vcluster-etcd,chart=vcluster-0.36.1,heritage=Helm,release=ha`)
