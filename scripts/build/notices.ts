@@ -106,6 +106,8 @@ export function shippedPackages(root: string, folders: readonly string[] = ['.']
     readonly packages: Readonly<Record<string, LockedPackage>>
   }
   const direct = new Set(folders.flatMap((folder) => importedPackages(join(root, 'src', folder))))
+  // The editor provides this module to its extensions.
+  direct.delete('vscode')
   const names = new Set(direct)
   // A set also iterates over what is added meanwhile.
   for (const name of names)
