@@ -58,7 +58,8 @@ async function journey(session: Session, url: string): Promise<void> {
     `void (window.errors = [], ['error', 'unhandledrejection'].forEach((type) => addEventListener(type, (event) => errors.push(String(event.message ?? event.reason)))))`,
   )
   await shows(editor, 'highAvailability')
-  equal(await evaluate('new Date().toISOString().slice(0, 10)'), testDate)
+  // Firefox evaluates in a sandbox, which has a `Date` of its own.
+  equal(await evaluate('new window.Date().toISOString().slice(0, 10)'), testDate)
   await click('//input[@value="gke"]')
   await shows(editor, 'dynamic-rwo')
   // WebKit's window is too narrow for the step list.
