@@ -174,8 +174,9 @@ const countItems = ({ length }: readonly ListItem[]): string =>
 
 function readListItems(release: RenderedRelease, path: Path): readonly ListItem[] | null {
   const items = getAtPath(release.effectiveValues, path) ?? []
+  if (!Array.isArray(items)) return null
   const redactedItems = readRedactedSetting(release, path) ?? []
-  if (!Array.isArray(items) || !Array.isArray(redactedItems)) return null
+  if (!Array.isArray(redactedItems)) return null
   return items.map((item, index) => {
     const text = shorten(formatValue(redactedItems[index]), maxItemLength)
     return { identity: JSON.stringify(item, sortKeys), text: isObject(item) ? `{${text}}` : text || '""' }
