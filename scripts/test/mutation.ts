@@ -5,9 +5,9 @@ import type { LogLevel, Mutant, MutantResult } from '@stryker-mutator/api/core'
 import type { Logger } from '@stryker-mutator/api/logging'
 import { Stryker } from '@stryker-mutator/core'
 import { Instrumenter } from '@stryker-mutator/instrumenter'
-import { areas } from './mutation/areas.ts'
+import { buildClockEnv } from '../../src/testing/clock.setup.ts'
+import { areas, listSourcesToMutate } from './mutation/areas.ts'
 import { lotOf, rangeOf, wording } from './mutation/sample.ts'
-import { filterByGlobs, listPaths } from './runner/paths.ts'
 import { cores } from './runner/run-steps.ts'
 
 /**
@@ -24,12 +24,15 @@ const { values, positionals } = parseArgs({
 })
 const leastScore = 0.85
 
+Object.assign(process.env, buildClockEnv())
+
 async function mutantsOf(sources: readonly string[]): Promise<readonly Mutant[]> {
   const silent = new Proxy({} as Logger, { get: () => () => false })
-  const globs = sources.map((glob) => `src/${glob}`)
-  const files = filterByGlobs(listPaths('src'), globs)
-    .filter((path) => path.endsWith('.ts') && !/\.(?:test|fixture|arbitrary|setup|d)\.ts$/.test(path))
-    .map((name) => ({ name, content: readFileSync(name, 'utf8'), mutate: true }))
+  const files = listSourcesToMutate(sources).map((name) => ({
+    name,
+    content: readFileSync(name, 'utf8'),
+    mutate: true,
+  }))
   const { mutants } = await new Instrumenter(silent).instrument(files, {
     plugins: null,
     excludedMutations: [],

@@ -1,9 +1,18 @@
+import { filterByGlobs, listPaths } from '../runner/paths.ts'
+
 /** Code that does the main job, or can lose data or leak a secret. Paths are patterns, relative to `src`. */
 interface Area {
   /** Whole folders where possible, so that a file stays in its area when it is split. */
   readonly sources: readonly string[]
   /** The quickest first, because the first failure ends the run of a mutant. */
   readonly tests: readonly string[]
+}
+
+export function listSourcesToMutate(sources: Area['sources']): readonly string[] {
+  const globs = sources.map((glob) => `src/${glob}`)
+  return filterByGlobs(listPaths('src'), globs).filter(
+    (path) => path.endsWith('.ts') && !/\.(?:test|fixture|arbitrary|setup|d)\.ts$/.test(path),
+  )
 }
 
 const within = (folder: string, names: string): readonly string[] =>

@@ -25,7 +25,9 @@ function failedFilesAsErrors(): Reporter {
   return {
     onInit: (context) => void (vitest = context),
     onTestModuleEnd(file) {
-      for (const error of file.errors()) vitest?.state.catchError(error, 'Test file failed to load')
+      // Stryker crashes on Vitest's own errors, which have no prototype.
+      for (const { message } of file.errors())
+        vitest?.state.catchError(new Error(message), 'Test file failed to load')
     },
   }
 }
