@@ -7,15 +7,7 @@ import {
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when an API server rejects a pod or another object, or a namespace is being
-// deleted, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
-// namespace of the virtual cluster. The user fills in other words in capitals, such as VOLUME.
-//
-// If several symptoms match, `rankedAs` decides which one is taken as the cause of the others.
-// `mayComeFromEitherApiServer` marks a message that the host cluster or the virtual cluster can send.
-//
-// A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
-// Its `supporting…` fields make a cause more likely. An unmet `requiredConditions` or a matching
-// `excludingPatterns` rules it out.
+// deleted.
 
 const maxPodNameLength = 253
 

@@ -2,12 +2,7 @@ import { buildSyncerLogCommand } from './commands.ts'
 import { settingEquals, settingIsEmpty, settingIsSet } from './shared-conditions.ts'
 import type { LogSource, RepairStep, Symptom } from './symptom.ts'
 
-// The known messages that appear when a certificate, a credential or a kubeconfig does not work, each with
-// its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
-// cluster.
-//
-// If several symptoms match, `rankedAs` decides which one counts as the cause of the others. A fault that
-// occurs earlier in the start of a cluster wins.
+// The known messages that appear when a certificate, a credential or a kubeconfig does not work.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 200

@@ -2,10 +2,7 @@ import { combineAlternatives } from '../regexp-parts.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
 // The known messages that appear when a snapshot of vCluster or the backup job cannot use its storage, such
-// as S3, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
-// namespace of the virtual cluster. The user fills in SNAPSHOT_URL.
-//
-// If several symptoms match, `rankedAs` decides which one is taken as the cause of the others.
+// as S3.
 
 const readSnapshotCommand = 'vcluster snapshot get $VC SNAPSHOT_URL --debug --namespace=$NS'
 const showJobCommand = 'kubectl describe cronjob --namespace=$NS'

@@ -1,11 +1,7 @@
 import { combineAlternatives } from '../regexp-parts.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages that appear when a program that takes, verifies or restores a backup fails, each with
-// its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
-// cluster. The user fills in DIRECTORY and DUMP_FILE.
-//
-// `rankedAs` decides which symptom is shown first if several match.
+// The known messages that appear when a program that takes, verifies or restores a backup fails.
 
 const backupJobIntegrityErrorPattern = combineAlternatives([
   /The snapshot is damaged\./,

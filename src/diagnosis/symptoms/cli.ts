@@ -1,10 +1,7 @@
 import type { Symptom } from './symptom.ts'
 
 // The known messages with which the vCluster CLI or vCluster Platform refuses a command, such as create,
-// connect, delete or snapshot, each with its possible causes and their repair. `$VC` and `$NS` are replaced
-// by the name and namespace of the virtual cluster.
-//
-// If a log shows several symptoms, `rankedAs` decides which of them is taken as the cause of the others.
+// connect, delete or snapshot.
 
 /** Matches the name of a kubectl context that `vcluster connect` has created: `vcluster_dev_team_…`. */
 const virtualClusterContextPattern = /vcluster_/

@@ -1,12 +1,7 @@
 import type { Symptom } from './symptom.ts'
 
-// Faults that show in the state of a cluster, and not in a single error message, each with its possible
-// causes and their repair. Code detects these symptoms and then looks them up by their ID, so their own list
-// `patterns` is empty. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
-//
-// The causes of a symptom can still have patterns, which are searched for in the text that the user pasted:
-// - A match of `supportingPatterns` makes the cause more likely.
-// - A match of `excludingPatterns` rules the cause out.
+// Faults that show in the state of a cluster, and not in a single error message. Code detects these symptoms
+// and then looks them up by their ID, so their own list `patterns` is empty.
 
 // If several symptoms are found, the one with the earliest rank is taken as the cause of the others. Each
 // rank is named after a typical fault of that rank.

@@ -1,5 +1,4 @@
-// Shell commands that the diagnosis suggests for several symptoms. `$VC` and `$NS` stand for the name and
-// namespace of the virtual cluster.
+// Shell commands that the diagnosis suggests for several symptoms.
 
 /**
  * Stands for the command that shows the log of Standalone or of the Docker driver, which is filled in later.

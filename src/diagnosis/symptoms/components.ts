@@ -3,18 +3,7 @@ import { settingIsSet } from './shared-conditions.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
 // The known messages that appear when a Kubernetes component, such as the API server, fails inside the
-// control plane, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
-// namespace of the virtual cluster.
-//
-// If a log shows several symptoms, only the first in a fixed ranking is taken as the cause of the others.
-// `rankedAs` is the place in that ranking. The places are named after typical faults, so a name need not
-// describe the symptom. From first to last, this file uses `rejected-flag`, `startup-failure` and
-// `client-request-failure`.
-//
-// Other fields that need an explanation:
-// - `onlyFromSources` lists the programs in whose output the symptom counts.
-// - `needsEvidenceToPickCause` marks a message that many faults produce.
-// - `supportingPatterns` make a cause more likely if the pasted text matches one of them.
+// control plane.
 
 /**
  * Match the line with which a component exits, in plain text and as vCluster passes it on. An exceeded

@@ -2,16 +2,7 @@ import { wrapInVclusterConnect, buildSyncerLogCommand, hostlessLogCommandMarker 
 import { settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { LogSource, Symptom } from './symptom.ts'
 
-// The known messages that appear when a client cannot reach the virtual cluster, each with its possible
-// causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster,
-// `$POD` by the affected pod, and `$HOST` by the hostname in the message.
-//
-// If a log shows several symptoms, the one with the highest rank is taken as the cause of the others.
-// `rankedAs` gives a symptom the rank of a typical fault, and does not describe the symptom itself. This file
-// uses these ranks, the highest first: `container-cannot-start`, `store-or-dependency-failure`,
-// `feature-failure`, `client-request-failure`, `effect-of-another-fault`, `works-as-configured`.
-//
-// A symptom with `alsoOccursWithoutVcluster` can come from any Kubernetes cluster.
+// The known messages that appear when a client cannot reach the virtual cluster.
 
 /** The programs with which people and pipelines connect to a cluster. `cli` is the vCluster CLI. */
 const clientPrograms: readonly LogSource[] = ['kubectl', 'cli', 'argo-cd', 'flux', 'helm']

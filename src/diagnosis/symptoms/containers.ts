@@ -6,16 +6,7 @@ import {
 } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages and states that appear when a container does not start, stops, or is not ready, each
-// with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the
-// virtual cluster, and `$POD` and `$NODE` by the affected pod and its node.
-//
-// `rankedAs` names the group of a symptom. If several symptoms match, the earliest group wins. The groups
-// follow the start of a virtual cluster, so `container-cannot-start` comes before `startup-failure`.
-//
-// A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
-// `needsEvidenceToPickCause` means that many faults produce the message, so the message alone proves no
-// cause.
+// The known messages and states that appear when a container does not start, stops, or is not ready.
 
 const maxInitContainerLines = 40
 

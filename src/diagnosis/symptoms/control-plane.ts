@@ -3,16 +3,8 @@ import { restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts
 import { settingContains, settingEquals } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages of vCluster's own process in the control plane, each with its possible causes and their
-// repair. Failures to start come first, then crashes and the failures of single features, such as snapshots
-// or the connection to vCluster Platform. `$VC` and `$NS` are replaced by the name and namespace of the
-// virtual cluster.
-//
-// Two fields need an explanation:
-// - `rankedAs` names the group of a symptom. If several symptoms match, the one whose group ranks first is
-//   taken as the cause of the others.
-// - `proofPatternForRepairCommands` is a pattern. Commands that change something stay hidden until the user
-//   pastes output that matches it.
+// The known messages of vCluster's own process in the control plane. Failures to start come first, then
+// crashes and the failures of single features, such as snapshots or the connection to vCluster Platform.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 100

@@ -3,11 +3,7 @@ import { settingContains, settingEquals, settingIsEmpty } from './shared-conditi
 import type { Cause, Symptom } from './symptom.ts'
 
 // The known messages about a failing SQL database or a failing kine. Kine is the adapter that lets the API
-// server use an SQL database in place of etcd. Each message has its possible causes and their repair. `$VC`
-// and `$NS` are replaced by the name and namespace of the virtual cluster.
-//
-// `rankedAs` names the group of a symptom. If several symptoms match, their groups decide which one is the
-// main symptom.
+// server use an SQL database in place of etcd.
 
 /** Shows the log of the control plane before its last restart. */
 const crashLogCommand = buildSyncerLogCommand('--previous --tail=50')

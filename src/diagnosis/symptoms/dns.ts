@@ -3,17 +3,7 @@ import { withRestoreMentionAsEvidence, standaloneCauses } from './standalone.ts'
 import { settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages that appear when DNS fails within the virtual cluster, each with its possible causes and
-// their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
-//
-// A pasted line shows a symptom if it matches one of the `patterns`. These fields refine a symptom:
-// - `onlyFromSources` lists the programs that must have written the line.
-// - `requiredContextPattern` must match some line of the pasted text too.
-// - `rankedAs` decides which of several symptoms in a log is taken as the cause of the others.
-// - `needsEvidenceToPickCause` means that no cause is chosen until other evidence points to one.
-//
-// A cause is ruled out unless the values meet its `requiredConditions`. Its `supportingConditions` (on the
-// values) and `supportingPatterns` (on the pasted text) only make it more likely.
+// The known messages that appear when DNS fails within the virtual cluster.
 
 /**
  * On Standalone, a restore can invalidate the token of CoreDNS. Most messages do not show whether that has

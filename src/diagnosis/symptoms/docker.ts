@@ -1,10 +1,7 @@
 import { hostlessLogCommandMarker } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages that appear when the vCluster CLI fails with the Docker driver, each with its possible
-// causes and their repair. `$VC` is replaced by the name of the virtual cluster.
-//
-// If a log shows several symptoms, `rankedAs` decides which of them is taken as the cause of the others.
+// The known messages that appear when the vCluster CLI fails with the Docker driver.
 
 /**
  * Source: vcluster pkg/cli/create_docker.go; vcluster-docs 0.37, docker-container/air-gapped.mdx.

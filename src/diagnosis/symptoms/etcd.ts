@@ -3,25 +3,7 @@ import { withRestoreMentionAsEvidence, standaloneCauses } from './standalone.ts'
 import { settingEquals } from './shared-conditions.ts'
 import type { RepairStep, Symptom } from './symptom.ts'
 
-// The known messages that appear when etcd fails at the start, each with its possible causes and their
-// repair. Later failures are in running-etcd.ts. These fields of both tables need an explanation:
-// - `rankedAs`: the stage at which such a failure typically occurs. If a log shows several symptoms, the one
-//   of the earliest stage is taken as the cause of the others.
-// - `onlyFromSources`: the symptom counts only in log lines of these programs.
-// - `likelyFromSources`, `supportingPatterns`: a line of these programs, or a match in the pasted text, makes
-//   a cause more likely.
-// - `etcdMemberProcedure`: the step takes its commands from this procedure of the runbook.
-//
-// The diagnosis replaces these placeholders:
-// - `$VC` and `$NS`: the name and namespace of the virtual cluster
-// - `$ETCD`: the StatefulSet that runs etcd
-// - `$MEMBERS`: the URLs of the etcd members
-// - `$POD`, `$PVC` and `$NODE`: the affected pod, volume claim and node
-//
-// The user fills in SIZE and REVISION.
-//
-// In a list of commands, `applyValuesCommandMarker` stands for the command that applies the values file, such
-// as `helm upgrade`.
+// The known messages that appear when etcd fails at the start. Later failures are in running-etcd.ts.
 
 const replaceMemberSteps: readonly RepairStep[] = [
   { text: 'Back up the data of the healthy members.', runbook: 'back-up' },

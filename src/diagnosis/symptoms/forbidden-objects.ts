@@ -1,22 +1,7 @@
 import { installerAndClientSources, settingEquals, syncedPodMentionPattern } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages that appear when the host cluster forbids an object, or lacks its namespace or CRD, each
-// with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the
-// virtual cluster. The user fills in PROJECT.
-//
-// The fields of a symptom:
-// - `rankedAs` orders it against the symptoms of other files, if a log shows several. The first is taken for
-//   the cause of the others.
-// - `alsoOccursWithoutVcluster`: any Kubernetes cluster can write the message, so it does not prove that
-//   vCluster is involved.
-// - `mayComeFromEitherApiServer`: the message may come from the host cluster or from the virtual cluster. The
-//   diagnosis adds a note on which of them answered.
-//
-// The fields of a cause:
-// - A match of `supportingPatterns` makes the cause more likely, and a match of `excludingPatterns` rules it
-//   out.
-// - `appliesToComponents` limits the cause to some parts of a virtual cluster.
+// The known messages that appear when the host cluster forbids an object, or lacks its namespace or CRD.
 
 /**
  * Matches a user in quotes, except the control plane (`vc-NAME`) and clients without a login, which do not

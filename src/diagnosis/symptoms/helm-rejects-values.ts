@@ -1,20 +1,7 @@
 import { installerAndClientSources, settingEquals } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages that appear when Helm or the chart rejects the values, each with its possible causes and
-// their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name, namespace and chart version of the
-// virtual cluster.
-//
-// These fields of a symptom decide when it counts:
-// - `onlyFromSources`: the programs that must have printed the message, such as Helm or kubectl.
-// - `rankedAs`: a group of symptoms. If several symptoms match, the one in the earliest group is taken as the
-//   cause of the others.
-//
-// These fields of a cause decide how likely it is:
-// - `supportingPatterns`: a match in the pasted text makes the cause more likely. `supportingPatternStrength`
-//   gives that match extra weight.
-// - `supportingConditions`: the cause is more likely if the user's values meet them.
-// - `excludingPatterns`: a match in the pasted text rules the cause out.
+// The known messages that appear when Helm or the chart rejects the values.
 
 /** Top-level keys that are typical of the values for vCluster 0.19 and earlier. */
 const legacyKeys = [

@@ -2,15 +2,7 @@ import { installerAndClientSources } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 import { applyValuesCommandMarker } from './commands.ts'
 
-// The known messages that appear when Helm fails because of a chart, a release or the ownership of an object,
-// each with its possible causes and their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name,
-// namespace and chart version of the virtual cluster, and `$OBJECT` by the object in the message. The user
-// fills in REVISION.
-//
-// - `rankedAs` decides which symptom is taken as the root cause if several match.
-// - `needsEvidenceToPickCause` means that the message alone does not prove any of the listed causes.
-// - `proofPatternForRepairCommands` hides the repair commands until the user pastes output that matches it.
-// - `applyValuesCommandMarker` is replaced by the command that applies the user's values file.
+// The known messages that appear when Helm fails because of a chart, a release or the ownership of an object.
 
 /** Matches the status of a locked release in the output of `helm history`. */
 const pendingRevisionPattern = /pending-(?:install|upgrade|rollback)/

@@ -2,20 +2,7 @@ import { componentOutsideVcluster, settingIsSet, syncedPodMentionPattern } from 
 import type { Symptom } from './symptom.ts'
 import { combineAlternatives } from '../regexp-parts.ts'
 
-// The known messages that appear when a node cannot pull or run an image, each with its possible causes and
-// their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD` by
-// the affected pod.
-//
-// `rankedAs` names the group of a symptom. If several symptoms match, their groups decide which one is the
-// main symptom.
-//
-// These fields choose among the causes of a symptom:
-// - `appliesToComponents` lists the kinds of pod that can have the cause. `componentOutsideVcluster` stands
-//   for a pod that does not belong to any virtual cluster. The default is every pod of a virtual cluster.
-// - `requiredConditions` must all hold for the user's values.
-// - A match of `supportingPatterns` in the pasted text makes the cause more likely, but is not required.
-//   `supportingPatternStrength` gives such a match more weight.
-// - A match of `excludingPatterns` rules the cause out.
+// The known messages that appear when a node cannot pull or run an image.
 
 /** Turns `/a/` and `/b/` into `/ab/`. */
 function joinPatterns(startPattern: RegExp, endPattern: RegExp): RegExp {

@@ -2,15 +2,7 @@ import { settingEquals, settingIsEmpty } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
 // The known messages that appear when a tool such as Argo CD, Flux or Helm installs a virtual cluster and
-// waits for it, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
-// namespace of the virtual cluster, and `$POD` by the affected pod. The user fills in APPLICATION.
-//
-// If a log shows several symptoms, the one whose `rankedAs` comes first is taken as the cause of the others.
-// The order is `rejected-object` (here, anything that Argo CD refuses to do), `effect-of-another-fault`,
-// `waiting-or-restarting`.
-//
-// A cause is ruled out unless the values meet its `requiredConditions`. Its `supportingConditions` and
-// `supportingPatterns` only make it more likely.
+// waits for it.
 
 /** Matches a line of the Argo CD CLI: its name, or a fatal error in one of its log formats. */
 const argoCdCliLinePattern = /argocd|"level":"fatal"|FATA\[|level=fatal/

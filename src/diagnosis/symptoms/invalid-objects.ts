@@ -2,13 +2,7 @@ import { installerAndClientSources, settingIsSet } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 import { applyValuesCommandMarker } from './commands.ts'
 
-// The known messages that appear when the host cluster rejects an object or a change as invalid, each with
-// its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
-// cluster, `$STS` and `$PVC` by the affected StatefulSet and volume claim, and `$SIZE` by the size in the
-// values. The user fills in JOB.
-//
-// `rankedAs` decides which symptom is taken as the cause if symptoms from other files match too. A cause
-// without `appliesToComponents` applies to all objects that belong to a virtual cluster.
+// The known messages that appear when the host cluster rejects an object or a change as invalid.
 
 const maxIpAddressLength = 45
 

@@ -2,24 +2,7 @@ import { standaloneCauses } from './standalone.ts'
 import { componentOutsideVcluster, componentsInAndOutsideVcluster } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages that appear when a node fails, or lacks something that a pod needs, each with its
-// possible causes and their repair. `$NS` is replaced by the namespace of the virtual cluster, and `$POD` and
-// `$NODE` by the affected pod and its node.
-//
-// If a log shows several symptoms, the symptom with the earliest rank (`rankedAs`) is taken as the cause of
-// the others. This file uses these ranks, from early to late:
-// 1. `node-failure`
-// 2. `pod-without-node-or-volume`
-// 3. `unprepared-machine`
-// 4. `container-cannot-start`
-// 5. `effect-of-another-fault`
-//
-// A rank is only a position in this order, and is named after a typical fault. For example, an eviction has
-// the fourth rank, although the evicted container did start.
-//
-// `appliesToComponents` lists the objects for which a cause is possible. A virtual cluster has the components
-// `control-plane`, `etcd`, `coredns` and `workload` (a tenant's pod), and these four are the default.
-// `componentOutsideVcluster` stands for any other software on the host cluster.
+// The known messages that appear when a node fails, or lacks something that a pod needs.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 300

@@ -8,20 +8,7 @@ import {
 import type { RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when a feature of a running virtual cluster fails, such as joining a node,
-// metrics or `kubectl exec`, each with its possible causes and their repair. `$VC` and `$NS` are replaced by
-// the name and namespace of the virtual cluster. The user fills in other words in capitals, such as ADDRESS.
-//
-// If a log shows several symptoms, only the first in a fixed ranking is taken as the cause of the others.
-// `rankedAs` is the place in that ranking. The places are named after typical faults, so a name need not
-// describe the symptom. For example, a node that cannot join ranks as high as a container that cannot start.
-//
-// Other fields that need an explanation:
-// - `onlyFromSources` lists the programs in whose output the symptom counts.
-// - `needsEvidenceToPickCause` marks a message that many faults produce.
-// - `appliesToComponents: [componentOutsideVcluster]` marks a cause for the case that the message has nothing
-//   to do with vCluster. All other causes assume that the message is about a virtual cluster.
-// - `proofPatternForRepairCommands` is a pattern. Commands that change something stay hidden until the user
-//   pastes output that matches it.
+// metrics or `kubectl exec`.
 
 const connectCommand = 'vcluster connect $VC --driver=helm --namespace=$NS'
 

@@ -4,8 +4,7 @@ import { componentOutsideVcluster, settingEquals } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 import { checkOutputPatterns } from './etcd.ts'
 
-// The known messages of an etcd that has started, but is unhealthy or cannot serve its clients. etcd.ts
-// explains the fields and placeholders.
+// The known messages of an etcd that has started, but is unhealthy or cannot serve its clients.
 
 const membersStartInOrderCondition = settingEquals(
   'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy',

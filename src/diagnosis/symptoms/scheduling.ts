@@ -7,12 +7,7 @@ import {
 } from './shared-conditions.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
-// The known messages that appear when the scheduler finds no node for a pod, each with its possible causes
-// and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD`
-// by the affected pod.
-//
-// If several symptoms match, `rankedAs` decides which one is reported as the root of the problem. A cause
-// without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
+// The known messages that appear when the scheduler finds no node for a pod.
 
 const maxTolerationLines = 20
 

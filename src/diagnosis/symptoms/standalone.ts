@@ -2,14 +2,7 @@ import type { Cause, Symptom } from './symptom.ts'
 import { hostlessLogCommandMarker } from './commands.ts'
 
 // The known messages that appear when vCluster Standalone (a service on Linux machines) fails, or a machine
-// cannot join a cluster, each with its possible causes and their repair. The user fills in words in capitals,
-// such as MACHINE. Some patterns omit the first letter of a word, so that they match it in both cases.
-//
-// If several symptoms match, the one with the earliest `rankedAs` group is taken as the cause of the others.
-// The group only sets this order, and need not describe the symptom.
-//
-// Other programs also write some of these messages. Such a symptom has `needsEvidenceOfMode`, and counts only
-// if the values or other lines show that Standalone is in use.
+// cannot join a cluster. Some patterns omit the first letter of a word, so that they match it in both cases.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 60

@@ -1,12 +1,7 @@
 import { settingDiffersFrom, settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages that appear when the control plane rejects a setting at startup, each with its possible
-// causes and their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name, namespace and chart version
-// of the virtual cluster, and `$SETTING` by the setting that the message is about.
-//
-// If a log shows several symptoms, `rankedAs` decides which is taken for the cause. All symptoms here have
-// the same rank. A cause is ruled out if the log matches one of its `excludingPatterns`.
+// The known messages that appear when the control plane rejects a setting at startup.
 
 /**
  * Matches the prefix with which the vCluster CLI rejects values. The image of the control plane plays no part

@@ -2,14 +2,7 @@ import { settingDiffersFrom, settingExceeds, settingIsSet } from './shared-condi
 import type { RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when the control plane cannot use its stored data, for example after a
-// change of the backing store or the distribution, each with its possible causes and their repair. `$VC` and
-// `$NS` are replaced by the name and namespace of the virtual cluster.
-//
-// Some fields need a word of explanation:
-// - `rankedAs` decides which symptom is shown first if several match.
-// - `countsOnlyIfValuesFit`: the symptom counts only if the user's values fit one of its causes.
-// - `proofPatternForRepairCommands` is a regular expression. Commands that change something stay hidden
-//   until the user pastes output that matches it.
+// change of the backing store or the distribution.
 
 const stopControlPlaneCommand =
   'kubectl scale statefulset,deployment --selector=app=vcluster,release=$VC --replicas=0 --namespace=$NS'

@@ -38,14 +38,22 @@ export type VclusterRole = 'control-plane' | 'etcd' | 'coredns' | 'workload' | '
 
 /**
  * A known error message or state. Its texts are in English, and are translated where they are shown. Texts
- * and commands may contain placeholders for real names, such as `$NS` (namespace), `$VC` (release) and
- * `$POD`.
+ * and commands may contain these placeholders. The user fills in other words in capitals, such as VOLUME.
+ * - `$VC`, `$NS`, `$VERSION`: the name, namespace and chart version of the virtual cluster
+ * - `$POD`, `$NODE`, `$STS`, `$PVC`: the affected pod, node, StatefulSet and volume claim
+ * - `$MEMBER`: a pod of the control plane or of etcd
+ * - `$ETCD`, `$MEMBERS`: the StatefulSet that runs etcd, and the URLs of its members
+ * - `$HOST`, `$OBJECT`, `$SETTING`: the hostname, object or setting in the message
+ * - `$SIZE`: the size of the volume in the values
  */
 export interface Symptom {
   readonly id: string
   /** A line that matches any of these patterns shows the symptom. */
   readonly patterns: readonly RegExp[]
-  /** If a log shows several symptoms, the one whose group ranks first is taken as the cause of the others. */
+  /**
+   * If a log shows several symptoms, the one whose group ranks first is taken as the cause of the others. A
+   * group is named after a typical fault, so its name need not describe the symptom.
+   */
   readonly rankedAs: PrecedenceGroup
   /**
    * The symptom counts only in lines from these programs. For example, the same timeout has another cause in

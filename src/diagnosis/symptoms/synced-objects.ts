@@ -2,12 +2,7 @@ import { wrapInVclusterConnect, restartControlPlaneCommand, buildSyncerLogComman
 import { settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages that appear when a single object is not synced, or vCluster protects it, each with its
-// possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
-// cluster.
-//
-// If several symptoms match, `rankedAs` decides which one counts as the cause of the others. A fault that
-// occurs earlier in the start of a cluster wins.
+// The known messages that appear when a single object is not synced, or vCluster protects it.
 
 /** Matches `Error syncing: patch virtual object`, which means that the virtual cluster rejected a write. */
 const virtualClusterRejectsSyncPattern = /Error syncing: (?:sync: )?(?:patch|update|create) virtual /

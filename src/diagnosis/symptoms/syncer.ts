@@ -4,15 +4,7 @@ import { settingEquals } from './shared-conditions.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
 // The known messages that appear when the syncer, which copies objects between the virtual cluster and the
-// host cluster, lacks a CRD, a permission or an address range. Each has its possible causes and their repair.
-// `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
-//
-// If several symptoms match, `rankedAs` decides which comes first. A fault that occurs earlier in the start
-// of a virtual cluster ranks higher, and vague messages rank last.
-//
-// Most causes count as proven by the message alone. A cause with `proofPatternForRepairCommands` needs more:
-// the pasted text must match that regular expression, which is written as a string. An unproven cause is
-// still shown, but without any repair command that changes a cluster.
+// host cluster, lacks a CRD, a permission or an address range.
 
 /**
  * Matches `valid IPs is 10.100.0.0/16`, unless the range is the default of k3s (10.43.0.0/16) or of

@@ -9,30 +9,9 @@ import {
 } from './shared-conditions.ts'
 import type { RepairStep, Symptom } from './symptom.ts'
 
-// The known messages that appear when a volume claim gets no volume, each with its possible causes and their
-// repair. Among equally likely causes, the earlier one is shown first.
-//
-// Placeholders: `$NS` is the namespace of the virtual cluster. `$MEMBER` is a pod of the control plane or of
-// etcd. `$STS` and `$PVC` are the StatefulSet and the volume claim of that pod. The user fills in VOLUME.
-//
-// Fields of a symptom:
-// - `rankedAs` only decides which symptom wins if several match. The ranks in this file are, from first to
-//   last: rejected-input, invalid-object-name, rejected-object, pod-without-node-or-volume,
-//   container-cannot-start. A symptom may borrow a rank whose name does not describe it.
-// - `alsoOccursWithoutVcluster`: the message does not prove that a virtual cluster is involved.
-// - `needsEvidenceToPickCause`: the cause counts as unknown until other evidence points to one.
-// - `resolvedPattern` matches a later line which shows that the problem is over.
-//
-// Fields of a cause:
-// - `appliesToComponents` limits the cause to these components. The default is every component of a virtual
-//   cluster: control-plane, etcd, coredns and workload.
-// - `requiredConditions` must hold in the values. `supportingConditions` and `supportingPatterns` only make
-//   the cause more likely.
-// - `proofPatternForRepairCommands` hides commands that change something, until the user pastes output that
-//   matches this pattern.
-//
-// The causes name settings below `controlPlane.statefulSet`. If deployed etcd is at fault, the diagnosis
-// shows the same settings of etcd instead.
+// The known messages that appear when a volume claim gets no volume. The causes name settings below
+// `controlPlane.statefulSet`. If deployed etcd is at fault, the diagnosis shows the same settings of etcd
+// instead.
 
 /** Matches a row of `kubectl get pvc`: `data-dev-0  Terminating`. */
 const terminatingClaimRowPattern = /^ *(?:persistentvolumeclaim\/)?data-\S+-\d+\s+Terminating\b/m

@@ -3,20 +3,7 @@ import { componentOutsideVcluster, componentsInAndOutsideVcluster } from './shar
 import type { Symptom, VclusterRole } from './symptom.ts'
 import { combineAlternatives } from '../regexp-parts.ts'
 
-// The known messages that appear when a node cannot attach or mount a volume, each with its possible causes
-// and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD`
-// by the affected pod.
-//
-// If several symptoms match, the one with the earliest rank is reported as the root of the problem.
-// `rankedAs: 'node-failure'` means "rank this as early as a node failure". It does not say that the symptom
-// is one. The order is `volume-attached-elsewhere`, `node-failure`, `pod-without-node-or-volume`,
-// `container-cannot-start`, `startup-failure`, `early-warning`.
-//
-// `alsoOccursWithoutVcluster` only says that any Kubernetes cluster can write the message. Whether we offer a
-// cause for objects outside vCluster is decided by that cause: it must include them in `appliesToComponents`.
-//
-// A match of `supportingPatterns` makes a cause more likely. `supportingPatternStrength` gives that match
-// extra weight.
+// The known messages that appear when a node cannot attach or mount a volume.
 
 /** The same as `componentsInAndOutsideVcluster`, but without CoreDNS. */
 const componentsExceptCoreDns: readonly VclusterRole[] = [

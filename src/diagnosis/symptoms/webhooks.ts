@@ -1,13 +1,7 @@
 import { componentsInAndOutsideVcluster } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages that appear when a webhook or policy rejects or changes an object, each with its
-// possible causes and their repair. `$NS` is replaced by the namespace of the virtual cluster.
-//
-// - `rankedAs` decides which symptom comes first if several match. A fault that occurs earlier in the start
-//   of a virtual cluster ranks higher.
-// - `alsoOccursWithoutVcluster` means that the message alone does not prove that vCluster is involved.
-// - `supportingPatterns` are not required to match. A match only makes the cause more likely.
+// The known messages that appear when a webhook or policy rejects or changes an object.
 
 /**
  * Matches `admission webhook "validate.kyverno.svc" denied the request`, except for the webhook that enforces
