@@ -82,7 +82,7 @@ function FailureHint({ installation, onZoneFailure }: FailureHintProps): React.R
   if (zones.length < 2) return messages.clickNodeHint()
   const failZone = (zoneName: string): void => {
     const zoneNodes = nodes.filter((node) => node.zone === zoneName)
-    onZoneFailure({ nodes: zoneNodes.map(({ name }) => name) })
+    onZoneFailure({ kind: 'nodes', nodeNames: zoneNodes.map(({ name }) => name) })
   }
   // A non-breaking space keeps the label apart from the first button, and on its line.
   return (

@@ -29,7 +29,6 @@ import {
 
 interface PodGridProps {
   readonly installation: InstallationModel
-  /** For example `{ nodes: ['1'] }`, `{ drain: '1' }` or `{ upgrade: true }`. */
   readonly failure: Failure | null
   /** Is called with the new failure when the user clicks a node. Without it, nodes cannot be clicked. */
   readonly onSelectFailure?: ((failure: Failure | null) => void) | undefined
@@ -66,7 +65,7 @@ export function PodGrid(props: PodGridProps): React.JSX.Element {
   const { nodes, workloads } = installation
   const initialPods = useMemo(() => placePods(nodes, workloads), [nodes, workloads])
   // An upgrade of the host cluster drains each node, which moves the pods.
-  const isHostUpgrade = failure !== null && 'upgrade' in failure
+  const isHostUpgrade = failure?.kind === 'upgrade'
   const pods = isHostUpgrade ? simulateUpgradeOfAllNodes(nodes, initialPods).pods : initialPods
   const rows = buildRows(installation)
   const componentWithoutQuorum = failure ? findLostQuorum(installation, failure)?.component : undefined
@@ -145,7 +144,7 @@ function buildNodeColumn(node: SchedulableNode, context: GridContext): GridColum
   const { installation, pods, failure, onSelectFailure } = context
   const zoneName = installation.zones.length > 1 ? node.zone : null
   const hasNodeFailed = failure !== null && listFailedNodes(failure).includes(node.name)
-  const isDrain = failure !== null && 'drain' in failure
+  const isDrain = failure?.kind === 'drain'
   const failureLabel = isDrain ? messages.nodeDrained() : messages.nodeDown()
   const nodePods = pods.filter((pod) => pod.node === node)
   return {
@@ -225,8 +224,8 @@ function hasAnyPod(pods: readonly Pod[], podNames: readonly string[]): boolean {
 /** Describes in a word what happens to failed pods. */
 function describeRecovery(pods: readonly Pod[], installation: InstallationModel, failure: Failure): string {
   const labels = messages.podAfterFailure
-  if ('disks' in failure) return labels.volumeLost()
-  if ('restart' in failure) return labels.restarts()
+  if (failure.kind === 'disks') return labels.volumeLost()
+  if (failure.kind === 'restart') return labels.restarts()
   const recoveriesByPodName = new Map(Object.entries(predictFailureOutcome(installation, failure).back))
   const recoveries = pods.map(({ name }) => recoveriesByPodName.get(name))
   const allRecoverByThemselves = recoveries.every((recovery) => recovery?.until === 'itself')

@@ -38,8 +38,7 @@ export function formatFailureTitle(
   if (!failure) return whatIfMessages.defaultTitle()
   const { api } = predictFailureOutcome(installation, failure)
   const titleKey = titleKeysByApiState[api.state]
-  const isNodeFailure = 'nodes' in failure
-  if (!isNodeFailure) return whatIfMessages.titlesForOtherFailure[titleKey](failureName)
+  if (failure.kind !== 'nodes') return whatIfMessages.titlesForOtherFailure[titleKey](failureName)
   const { nameCount, text } = describeFailedNodes(installation, failure)
   const titles =
     nameCount === 1 ? whatIfMessages.titlesForOneNodeOrZone : whatIfMessages.titlesForSeveralNodesOrZones

@@ -110,8 +110,7 @@ export function findLostQuorum({ nodes, workloads }: InstallationModel, failure:
   const etcdWorkload = workloads.find(
     ({ storesClusterData, replicaCount }) => storesClusterData && replicaCount > 1,
   )
-  const isNodeFailure = 'nodes' in failure
-  if (!etcdWorkload || !isNodeFailure) return null
+  if (!etcdWorkload || failure.kind !== 'nodes') return null
 
   const failedNodeNames = listFailedNodes(failure)
   const etcdPods = placePods(nodes, workloads).filter(({ workload }) => workload === etcdWorkload)

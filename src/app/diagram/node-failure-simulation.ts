@@ -25,7 +25,7 @@ export function useNodeFailureSimulation(installation: InstallationModel | null)
   const { failure, selectFailure } = useSimulatedFailure(installation)
   const [hasZoneFailed, setHasZoneFailed] = useState(false)
   // The "What if" page can also select other kinds of failure, such as a lost disk. The diagram ignores them.
-  const nodeFailure = failure && 'nodes' in failure ? failure : null
+  const nodeFailure = failure?.kind === 'nodes' ? failure : null
 
   const failZone = (zoneFailure: Failure): void => {
     selectFailure(zoneFailure)

@@ -70,10 +70,10 @@ function listPodNames({ name, replicaCount }: InstallationModel['workloads'][num
 
 /** Switches the nodes off, or on again if all of them are off. Returns null if no node is off afterwards. */
 export function toggleFailedNodes(failure: Failure | null, nodeNames: readonly string[]): Failure | null {
-  const oldFailedNames = failure && 'nodes' in failure ? failure.nodes : []
+  const oldFailedNames = failure?.kind === 'nodes' ? failure.nodeNames : []
   const haveAllFailed = nodeNames.every((name) => oldFailedNames.includes(name))
   const newFailedNames = haveAllFailed
     ? oldFailedNames.filter((name) => !nodeNames.includes(name))
     : [...new Set([...oldFailedNames, ...nodeNames])]
-  return newFailedNames.length > 0 ? { nodes: newFailedNames } : null
+  return newFailedNames.length > 0 ? { kind: 'nodes', nodeNames: newFailedNames } : null
 }

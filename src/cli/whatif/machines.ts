@@ -48,9 +48,9 @@ function readFailedMachineNames(plan: MachinePlan, options: NodeFailureOptions):
   const machinesAsNodes = plan.machines.map(({ name }) => ({ name, zone: null }))
   const failure = readNodeFailure(machinesAsNodes, options)
   if (!failure) return null
-  if ('drain' in failure)
+  if (failure.kind === 'drain')
     throw new UsageError('--drain is about a host cluster, and these values need none: use --node-off')
-  return failure.nodes
+  return failure.nodeNames
 }
 
 function reportRequestedFailure(

@@ -1,4 +1,4 @@
-import type { SchedulableNode } from '../../core/cluster/failures/index.ts'
+import type { Failure, SchedulableNode } from '../../core/cluster/failures/index.ts'
 import { UsageError } from '../usage-error.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
 
@@ -21,8 +21,7 @@ export const nodeFailureOptions = {
 
 export type NodeFailureOptions = OptionValues<typeof nodeFailureOptions>
 
-/** The names of the nodes that fail, or the name of the one node that is drained. It is printed as JSON. */
-export type NodeFailure = { readonly nodes: readonly string[] } | { readonly drain: string }
+export type NodeFailure = Extract<Failure, { kind: 'nodes' | 'drain' }>
 
 /** The nodes that one option selects. */
 interface NodeSelection {
@@ -55,9 +54,9 @@ export function readNodeFailure(
   const nodeNames = [...new Set(selectedNodes.map(({ name }) => name))]
   const [firstNodeName] = nodeNames
   if (firstNodeName === undefined) return null
-  if (options.drain === undefined) return { nodes: nodeNames }
+  if (options.drain === undefined) return { kind: 'nodes', nodeNames }
   if (selections.length > 1) throw new UsageError('--drain cannot be combined with --node-off and --zone-off')
-  return { drain: firstNodeName }
+  return { kind: 'drain', nodeName: firstNodeName }
 }
 
 function listSelections(

@@ -1,7 +1,9 @@
 import {
   describeFailureEffects,
   findCrowdedNodeOrZone,
+  convertFailureToEvent,
   type Failure,
+  type FailureEvent,
   type FailureTableRow,
   listFailedNodes,
   predictFailureOutcome,
@@ -63,7 +65,7 @@ interface RequestedFailureReport {
   readonly answers: EffectsByTitle
   readonly toDo: RecoverySteps
   /** The failure itself, in the input format of `whatif --batch`. */
-  readonly event: Failure
+  readonly event: FailureEvent
   /** The effects as data, in the output format of `whatif --batch`. */
   readonly outcome: FailureOutcome
 }
@@ -121,7 +123,7 @@ function reportRequestedFailure(
     nodes: listFailedNodes(failure),
     answers: describeEffectsByTitle(installation, failure),
     toDo: listRecoverySteps(installation, failure, release),
-    event: failure,
+    event: convertFailureToEvent(failure),
     outcome: predictFailureOutcome(installation, failure),
   }
 }
@@ -132,7 +134,7 @@ function reportNodeUpgrade(
   release: Partial<Release>,
 ): NodeUpgradeReport {
   // The simulation treats an upgrade of all nodes as one more kind of failure.
-  const upgradeFailure: Failure = { upgrade: true }
+  const upgradeFailure: Failure = { kind: 'upgrade' }
   const { pods: podsAfterDrains, blockedEvictions } = simulateUpgradeOfAllNodes(installation.nodes, pods)
   const crowdedNodeOrZone = findCrowdedNodeOrZone(installation, podsAfterDrains)
   return {
@@ -152,7 +154,7 @@ function reportUsualFailure(
   return {
     what: title,
     answers: Object.fromEntries(effects.map((effect) => [effect.title, effect.jsonValue])),
-    event: failure,
+    event: convertFailureToEvent(failure),
     outcome: predictFailureOutcome(installation, failure),
   }
 }

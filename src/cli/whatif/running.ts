@@ -36,7 +36,7 @@ export function buildRunningClustersReport(
   )
   return {
     off: failedNodeNames,
-    isDrain: failure !== null && 'drain' in failure,
+    isDrain: failure?.kind === 'drain',
     down: otherUnreadyNodes.map(({ name }) => name),
     virtualClusters: predictHealthAfterNodeFailure(facts, failedNodeSet) ?? [],
   }

@@ -53,7 +53,7 @@ export function openWhatIfForFailedNode({
   returnViewId,
 }: FailedNodeRequest): void {
   useWhatIfState.setState({
-    failure: { nodes: [simulatedNodeName] },
+    failure: { kind: 'nodes', nodeNames: [simulatedNodeName] },
     realFailedNodeName: realNodeName,
     returnViewId,
     returnTitle: '',

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { type FailureEffect, type FailureOutcome, predictFailureOutcome } from './failure.ts'
-import { type Failure, listFailedNodes } from './losses.ts'
+import { type Failure, listFailedNodes, noFailure } from './losses.ts'
 import type { InstallationModel } from './installation.ts'
 import {
   buildOutageDurationTexts,
@@ -12,12 +12,6 @@ import type { Pod } from './placement.ts'
 
 // Puts the outcome of a simulated failure, such as a lost node, into words. It describes four effects:
 // whether the API responds, new pods start, DNS works, and the running pods of tenants survive.
-//
-// A `Failure` is an object with a single key, which tells its kind. These kinds matter here:
-// - `nodes`: some nodes stop responding.
-// - `removed`: the cloud provider deletes some nodes.
-// - `drain`: one node is drained.
-// - `upgrade`: all nodes are drained, one after the other.
 //
 // The simulation gives each effect these fields:
 // - `state` is `works`, `partly` (some calls fail), `down`, or `lost` (the data is gone).
@@ -74,7 +68,6 @@ export function describeFailureEffects(
   failure: Failure | null,
   pods?: readonly Pod[],
 ): readonly FailureEffectDescription[] {
-  const noFailure = { nodes: [] }
   const simulation = simulateFailure(installation, failure ?? noFailure, pods)
   const descriptions = [describeApi(simulation), describeNewPods(simulation)]
   if (installation.dns !== 'none') descriptions.push(describeDns(simulation))
@@ -88,7 +81,7 @@ function simulateFailure(
   pods: readonly Pod[] | undefined,
 ): SimulatedFailure {
   const outcome = predictFailureOutcome(installation, failure, pods)
-  const areNodesDrained = 'drain' in failure || 'upgrade' in failure
+  const areNodesDrained = failure.kind === 'drain' || failure.kind === 'upgrade'
   return {
     installation,
     api: outcome.api,
@@ -120,7 +113,7 @@ export function mayHangOnEtcd(
   failure: Failure,
   outcome: FailureOutcome,
 ): boolean {
-  const areNodesUnreachable = 'nodes' in failure || 'removed' in failure
+  const areNodesUnreachable = failure.kind === 'nodes' || failure.kind === 'removed'
   const isApiPartlyUp = outcome.api.state === 'partly'
   if (!areNodesUnreachable || !isApiPartlyUp || store !== 'deployed-etcd') return false
   const failedPodNames = listFailedPodNames(outcome)

@@ -46,7 +46,7 @@ export function listNodeUpgradeSteps(
   )
   const steps = [...listBlockedEvictionSteps(installation, blockedEvictions)]
 
-  const { api: apiOutage } = predictFailureOutcome(installation, { upgrade: true }, initialPods)
+  const { api: apiOutage } = predictFailureOutcome(installation, { kind: 'upgrade' }, initialPods)
   const isApiDownUntilNodeReturns = apiOutage.until === 'node'
   if (isApiDownUntilNodeReturns) steps.push(buildUncordonStep())
   steps.push(...listUpgradePrecautions(installation))

@@ -1,18 +1,14 @@
 import { t } from '../../../i18n/index.ts'
-import type { Json } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { type FailureEffectDescription, describeFailureEffects } from './describe-effects.ts'
 import { predictFailureOutcome } from './failure.ts'
-import type { Failure } from './losses.ts'
+import { type Failure, listDirectlyFailedPodNames, listFailedNodes } from './losses.ts'
 import type { InstallationModel } from './installation.ts'
 import type { Pod, SchedulableNode, SimulatedWorkload } from './placement.ts'
 import { placePods } from './choose-nodes.ts'
 
 // Builds the table of everything that can fail around a virtual cluster: nodes, zones, drains, pods, volumes,
 // the backing store and the host API server.
-//
-// A `Failure` has one key, which says what fails. For example, `{ nodes: ['a'] }` means that node `a` stops
-// responding, and `{ store: true }` that the backing store is unavailable.
 
 export interface FailureTableRow {
   readonly title: string
@@ -67,8 +63,8 @@ export function buildFailureTable(installation: InstallationModel): readonly Fai
     ...listVolumeRows(context),
   ]
   if (installation.store.startsWith('external'))
-    rows.push(buildRow(context, t`The external store`, { store: true }))
-  rows.push(buildRow(context, t`The host API server`, { host: true }))
+    rows.push(buildRow(context, t`The external store`, { kind: 'store' }))
+  rows.push(buildRow(context, t`The host API server`, { kind: 'host' }))
   return rows
 }
 
@@ -87,7 +83,7 @@ function buildRow({ installation, pods }: TableContext, title: string, failure: 
  */
 function listUpgradeRows(context: TableContext): readonly FailureTableRow[] {
   if (context.installation.nodes.length <= 1 || context.pods.length === 0) return []
-  const failure = { upgrade: true } as const
+  const failure = { kind: 'upgrade' } as const
   const title = isDrainBlocked(context, failure)
     ? t`All nodes are upgraded, but a drain hangs`
     : t`All nodes are upgraded in turn`
@@ -106,14 +102,17 @@ function listNodeRows(
   nodesWithPods: readonly SchedulableNode[],
 ): readonly FailureTableRow[] {
   const { installation } = context
-  const nodeFailures = nodesWithPods.map(({ name }) => ({ name, failure: { nodes: [name] } }))
+  const nodeFailures = nodesWithPods.map(({ name }) => ({
+    name,
+    failure: { kind: 'nodes', nodeNames: [name] } as const,
+  }))
   const rows = buildSharedRows(context, nodeFailures, (nodeNames) =>
     formatNodeRowTitle(installation, nodeNames),
   )
   const nodeWithoutPods = installation.nodes.find((node) => !nodesWithPods.includes(node))
   if (!nodeWithoutPods) return rows
   const title = nodesWithPods.length > 0 ? t`Any other node` : t`Any node`
-  return [...rows, buildRow(context, title, { nodes: [nodeWithoutPods.name] })]
+  return [...rows, buildRow(context, title, { kind: 'nodes', nodeNames: [nodeWithoutPods.name] })]
 }
 
 function formatNodeRowTitle(installation: InstallationModel, nodeNames: readonly string[]): string {
@@ -136,7 +135,7 @@ function listZoneRows(context: TableContext): readonly FailureTableRow[] {
   if (zones.length < 2 || hasOneNodePerZone(context.installation)) return []
   const zoneFailures = zones.map(({ name: zoneName }) => {
     const nodeNames = nodes.filter(({ zone }) => zone === zoneName).map(({ name }) => name)
-    return { name: zoneName, failure: { nodes: nodeNames } }
+    return { name: zoneName, failure: { kind: 'nodes', nodeNames } as const }
   })
   return buildSharedRows(context, zoneFailures, (zoneNames) => t`Zone ${joinAlternatives(zoneNames)}`)
 }
@@ -193,7 +192,7 @@ function listNodePairRows(
   for (const [index, node] of comparedNodes.entries()) {
     for (const laterNode of comparedNodes.slice(index + 1)) {
       const title = t`Nodes ${node.name} and ${laterNode.name}`
-      pairRows.push(buildRow(context, title, { nodes: [node.name, laterNode.name] }))
+      pairRows.push(buildRow(context, title, { kind: 'nodes', nodeNames: [node.name, laterNode.name] }))
     }
   }
   const worstRow = findWorstRow(pairRows)
@@ -219,7 +218,7 @@ function listDrainRows(
   context: TableContext,
   comparedNodes: readonly SchedulableNode[],
 ): readonly FailureTableRow[] {
-  const drains = comparedNodes.map(({ name }) => ({ drain: name }))
+  const drains = comparedNodes.map(({ name }): Failure => ({ kind: 'drain', nodeName: name }))
   const blockedDrain = drains.find((drain) => isDrainBlocked(context, drain))
   if (blockedDrain) return [buildRow(context, t`A node is drained, but the drain hangs`, blockedDrain)]
   const worstRow = findWorstRow(drains.map((drain) => buildRow(context, t`A node is drained`, drain)))
@@ -251,7 +250,10 @@ function listPodRows(context: TableContext): readonly FailureTableRow[] {
   const rows: FailureTableRow[] = []
   for (const { component, name } of sortedWorkloads) {
     const firstPodName = `${name}-0`
-    const row = buildRow(context, podTitlesByComponent[component](), { restart: [firstPodName] })
+    const row = buildRow(context, podTitlesByComponent[component](), {
+      kind: 'restart',
+      podNames: [firstPodName],
+    })
     const hasEffect = row.effects.some(({ tone }) => tone !== 'ok')
     if (component === 'controlPlane' || hasEffect) rows.push(row)
   }
@@ -266,19 +268,19 @@ function listVolumeRows(context: TableContext): readonly FailureTableRow[] {
   const hasVolumes = persistentVolumeScope !== 'none' && replicaCount !== 0
   if (!hasVolumes) return []
   const podNames = Array.from({ length: replicaCount }, (_, index) => `${name}-${index}`)
-  if (replicaCount === 1) return [buildRow(context, t`The volume`, { disks: podNames })]
+  if (replicaCount === 1) return [buildRow(context, t`The volume`, { kind: 'disks', podNames })]
   return [
-    buildRow(context, t`One etcd volume`, { disks: podNames.slice(0, 1) }),
-    buildRow(context, t`All etcd volumes`, { disks: podNames }),
+    buildRow(context, t`One etcd volume`, { kind: 'disks', podNames: podNames.slice(0, 1) }),
+    buildRow(context, t`All etcd volumes`, { kind: 'disks', podNames }),
   ]
 }
 
 /** Compares two failures, ignoring the order of names. */
 export function isSameFailure(failure: Failure | null, otherFailure: Failure | null): boolean {
-  return JSON.stringify(failure, sortNameLists) === JSON.stringify(otherFailure, sortNameLists)
+  if (!failure || !otherFailure) return failure === otherFailure
+  return failure.kind === otherFailure.kind && joinSortedNames(failure) === joinSortedNames(otherFailure)
 }
 
-/** A replacer for `JSON.stringify`. */
-function sortNameLists(_key: string, value: Json): Json {
-  return Array.isArray(value) ? value.map(String).toSorted((a, b) => (a < b ? -1 : 1)) : value
+function joinSortedNames(failure: Failure): string {
+  return [...listFailedNodes(failure), ...listDirectlyFailedPodNames(failure)].toSorted().join('\n')
 }

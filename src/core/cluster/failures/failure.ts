@@ -37,21 +37,12 @@ import { countPodsNeededToServe } from '../topology/availability.ts'
 // from the shortest to the longest duration. `buildRecoveryAfterDelays` builds such a recovery, by adding up
 // several ranges.
 
-// A `Failure` is an object with a single key, which tells its kind. For example, `{ drain: 'node-1' }` drains
-// a node.
-const isUpgradeOfAllNodes = (failure: Failure): boolean => 'upgrade' in failure
-const isDrain = (failure: Failure): boolean => 'drain' in failure
-const isHostApiDown = (failure: Failure): boolean => 'host' in failure
-const isStoreUnavailable = (failure: Failure): boolean => 'store' in failure
-const areNodesUnresponsive = (failure: Failure): boolean => 'nodes' in failure
-const areNodesDeleted = (failure: Failure): boolean => 'removed' in failure
-
 /**
  * A node is "dead" if it has stopped responding, or if the cloud provider has deleted its machine. Kubernetes
  * notices a dead node only after a while.
  */
 function hasDeadNodes(failure: Failure): boolean {
-  return areNodesUnresponsive(failure) || areNodesDeleted(failure)
+  return failure.kind === 'nodes' || failure.kind === 'removed'
 }
 
 /**
@@ -110,7 +101,7 @@ export function predictFailureOutcome(
   failure: Failure,
   pods: readonly Pod[] = placePods(installation.nodes, installation.workloads),
 ): FailureOutcome {
-  if (isUpgradeOfAllNodes(failure)) return simulateNodeUpgrade(installation, pods)
+  if (failure.kind === 'upgrade') return simulateNodeUpgrade(installation, pods)
   const context = buildFailureContext(installation, failure, pods)
   const controlPlane = countComponentLosses('controlPlane', context)
   const etcd = countComponentLosses('etcd', context)
@@ -181,7 +172,7 @@ function predictApi(
 ): FailureEffect {
   const recoveries = listRecoveriesNeededForApi(context, controlPlane, etcd)
   if (recoveries.length > 0) return toFailureEffect('down', recoveries.reduce(pickLaterRecovery))
-  if (isHostApiDown(context.failure)) {
+  if (context.failure.kind === 'host') {
     // The leader exits if it cannot renew its Lease on the host cluster.
     if (controlPlane.totalCount > 1) return toFailureEffect('partly', whenHostApiIsBack)
     return context.installation.doesSinglePodElect
@@ -210,11 +201,11 @@ function listRecoveriesNeededForApi(
     const neededEtcdPods = countPodsNeededToServe({ replicaCount: etcd.totalCount, storesClusterData: true })
     recoveries.push(predictQuorumRecovery(etcd, neededEtcdPods))
   }
-  if (isStoreUnavailable(failure)) recoveries.push(whenStoreIsBack)
+  if (failure.kind === 'store') recoveries.push(whenStoreIsBack)
   // Without the host cluster's API, the leading control-plane pod cannot renew its Lease, and exits. With 2
   // pods, the one remaining member of embedded etcd has no quorum.
   const losesQuorumWithLeader = hasEmbeddedEtcd && controlPlane.totalCount === 2
-  if (isHostApiDown(failure) && losesQuorumWithLeader) recoveries.push(whenHostApiIsBack)
+  if (failure.kind === 'host' && losesQuorumWithLeader) recoveries.push(whenHostApiIsBack)
   return recoveries.filter((recovery) => recovery !== null)
 }
 
@@ -244,7 +235,7 @@ function predictSync(
   api: FailureEffect,
 ): FailureEffect {
   if (api.state === 'down') return api
-  if (isHostApiDown(failure)) return toFailureEffect('down', whenHostApiIsBack)
+  if (failure.kind === 'host') return toFailureEffect('down', whenHostApiIsBack)
   if (controlPlane.failedCount === 0) return api
   const isControlPlaneStatefulSet = installation.workloads.some(
     (workload) => workload.component === 'controlPlane' && workload.isStateful,
@@ -305,7 +296,7 @@ function predictTenantPods(
   const isApiDown = api.state === 'down'
   if (context.failedNodeNames.size === 0) return workingEffect
   // A drain evicts the pods without delay, so a working API replaces them at once.
-  if (isDrain(context.failure) && !isApiDown) return workingEffect
+  if (context.failure.kind === 'drain' && !isApiDown) return workingEffect
   const eviction = predictTenantPodEviction(context, isStateful)
   const apiRecovery = isApiDown ? getRecoveryOfOutage(api) : null
   return toFailureEffect('partly', apiRecovery ? pickLaterRecovery(eviction, apiRecovery) : eviction)
@@ -318,8 +309,8 @@ function predictTenantPodEviction(
   { installation, failure, failedNodeNames, evictionForecast }: FailureContext,
   areTenantPodsStateful: boolean,
 ): Recovery {
-  if (isDrain(failure)) return buildRecoveryBetween(0, 0)
-  if (areNodesDeleted(failure)) {
+  if (failure.kind === 'drain') return buildRecoveryBetween(0, 0)
+  if (failure.kind === 'removed') {
     const detectionSeconds = getNodeDetectionSecondsRange(installation.kubeMinor)
     const volumeDelays = areTenantPodsStateful ? [forcedDetachSecondsRange, recoverySecondsRanges.attach] : []
     return buildRecoveryAfterDelays(detectionSeconds, podCleanupSecondsRange, ...volumeDelays)
@@ -343,7 +334,7 @@ function predictTenantPodEviction(
 function simulateNodeUpgrade(installation: InstallationOnHost, pods: readonly Pod[]): FailureOutcome {
   const { drains, blockedEvictions } = simulateUpgradeOfAllNodes(installation.nodes, pods)
   const outcomes = drains.map((drain) =>
-    predictFailureOutcome(installation, { drain: drain.nodeName }, drain.podsBeforeDrain),
+    predictFailureOutcome(installation, { kind: 'drain', nodeName: drain.nodeName }, drain.podsBeforeDrain),
   )
   const podOutcome = {
     pending: listPendingPodNames(pods),

@@ -229,12 +229,12 @@ const steps = (
 
 describe('what to do', () => {
   test('nothing if everything recovers automatically', () => {
-    expect(steps(deployed(3, 3), { restart: ['my-vcluster-0'] })).toEqual([])
-    expect(steps(deployed(3, 3), { drain: '1' })).toEqual([])
+    expect(steps(deployed(3, 3), { kind: 'restart', podNames: ['my-vcluster-0'] })).toEqual([])
+    expect(steps(deployed(3, 3), { kind: 'drain', nodeName: '1' })).toEqual([])
   })
 
   test('the control plane is stopped before its store starts empty', () =>
-    expect(steps({}, { disks: ['my-vcluster-0'] })[0]?.command).toBe(
+    expect(steps({}, { kind: 'disks', podNames: ['my-vcluster-0'] })[0]?.command).toBe(
       'kubectl scale statefulset/NAME --replicas=0 --namespace=team-a',
     ))
 
@@ -245,12 +245,12 @@ describe('what to do', () => {
         describeFailureEffects(installation, failure),
         listRecoverySteps(installation, failure, {}),
       ])
-    expect(said({ nodes: ['1'] })).toMatch(/at times all.*16 minutes.*get leases/)
-    expect(said({ drain: '1' })).not.toMatch(/16 minutes|get leases/)
+    expect(said({ kind: 'nodes', nodeNames: ['1'] })).toMatch(/at times all.*16 minutes.*get leases/)
+    expect(said({ kind: 'drain', nodeName: '1' })).not.toMatch(/16 minutes|get leases/)
   })
 
   test('a lost node is taken out of service', () => {
-    const [, giveUp] = steps({}, { nodes: ['1'] })
+    const [, giveUp] = steps({}, { kind: 'nodes', nodeNames: ['1'] })
     expect(giveUp?.command).toContain('node.kubernetes.io/out-of-service=nodeshutdown:NoExecute')
   })
 
@@ -258,7 +258,9 @@ describe('what to do', () => {
     const local = {
       controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass: 'local-path' } } } },
     }
-    expect(steps(local, { nodes: ['1'] }).flatMap(({ command }) => command ?? [])).toEqual([])
+    expect(steps(local, { kind: 'nodes', nodeNames: ['1'] }).flatMap(({ command }) => command ?? [])).toEqual(
+      [],
+    )
   })
 })
 
@@ -313,7 +315,10 @@ describe('as measured', () => {
     [{ enabled: true, minAvailable: 2 }, 3, 0],
   ])('a budget of %j for %s pods rejects %s evictions', (budget, replicas, rejected) =>
     expect(
-      predictFailureOutcome(plan(members(replicas, {}, budget), { nodes: 6 }), { drain: '1' }).refused,
+      predictFailureOutcome(plan(members(replicas, {}, budget), { nodes: 6 }), {
+        kind: 'drain',
+        nodeName: '1',
+      }).refused,
     ).toHaveLength(rejected),
   )
 
@@ -326,9 +331,10 @@ describe('as measured', () => {
         backingStore: { database: { external } },
       },
     }
-    expect(predictFailureOutcome(plan(overrides, { nodes: 6, zones: 3 }), { nodes: ['1'] }).api.until).toBe(
-      'hand',
-    )
+    expect(
+      predictFailureOutcome(plan(overrides, { nodes: 6, zones: 3 }), { kind: 'nodes', nodeNames: ['1'] }).api
+        .until,
+    ).toBe('hand')
   })
 
   test('a strict spread constraint counts a tainted node as empty', () => {
@@ -336,7 +342,7 @@ describe('as measured', () => {
     expect(judgeApiSurvival('node', plan(overrides, { nodes: 3 }))).toBe('as placed')
     const config = configOf(overrides, { nodes: 3 })
     const known = buildInstallationModel(config, viewOf(config), { taintedNodeCount: 1 })
-    expect(known && predictFailureOutcome(known, { nodes: [] }).pending).toHaveLength(2)
+    expect(known && predictFailureOutcome(known, { kind: 'nodes', nodeNames: [] }).pending).toHaveLength(2)
   })
 
   test('a zone whose only node is replaced needs minDomains', () => {
@@ -374,7 +380,7 @@ const states = ['works', 'partly', 'down', 'lost']
 const worstNode = (installation: InstallationModel): number =>
   Math.max(
     ...installation.nodes.map(({ name }) =>
-      states.indexOf(predictFailureOutcome(installation, { nodes: [name] }).api.state),
+      states.indexOf(predictFailureOutcome(installation, { kind: 'nodes', nodeNames: [name] }).api.state),
     ),
   )
 
@@ -427,5 +433,5 @@ test.each([
   { chart: '0.36', state: 'works' },
   { chart: '0.37', state: 'down' },
 ])('without the host API, the API of one replica of $chart has the state $state', ({ chart, state }) => {
-  expect(predictFailureOutcome(planned({ ...configOf({}), chart }), { host: true }).api.state).toBe(state)
+  expect(predictFailureOutcome(planned({ ...configOf({}), chart }), { kind: 'host' }).api.state).toBe(state)
 })

@@ -4,7 +4,7 @@
  */
 export { type FailureEffectDescription, describeFailureEffects } from './describe-effects.ts'
 export { findCrowdedNodeOrZone } from './crowded-node-or-zone.ts'
-export { parseFailureScenario } from './parse-scenario.ts'
+export { convertFailureToEvent, type FailureEvent, parseFailureScenario } from './parse-scenario.ts'
 export { predictFailureOutcome } from './failure.ts'
 export { type Failure, listFailedNodes, listDirectlyFailedPodNames } from './losses.ts'
 export { countPodsNeededToServe } from '../topology/availability.ts'

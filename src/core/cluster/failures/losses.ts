@@ -40,16 +40,17 @@ export interface InstallationOnHost {
   readonly doesSinglePodElect?: boolean
 }
 
-/** What fails. The one key of the object tells the kind of failure. */
 export type Failure =
-  | { readonly restart: readonly string[] } // These pods restart.
-  | { readonly drain: string } // This node is drained.
-  | { readonly upgrade: true } // All nodes are drained, one after the other.
-  | { readonly nodes: readonly string[] } // These nodes stop responding.
-  | { readonly removed: readonly string[] } // The cloud provider deletes these nodes: their machines are gone.
-  | { readonly disks: readonly string[] } // These pods lose their volumes.
-  | { readonly store: true } // The backing store is unavailable.
-  | { readonly host: true } // The API server of the host cluster is unavailable.
+  | { readonly kind: 'restart'; readonly podNames: readonly string[] }
+  | { readonly kind: 'disks'; readonly podNames: readonly string[] } // The pods lose their volumes.
+  | { readonly kind: 'nodes'; readonly nodeNames: readonly string[] } // The nodes stop responding.
+  | { readonly kind: 'removed'; readonly nodeNames: readonly string[] } // The cloud deletes their machines.
+  | { readonly kind: 'drain'; readonly nodeName: string }
+  | { readonly kind: 'upgrade' } // All nodes are drained, one after the other.
+  | { readonly kind: 'store' } // The backing store is unavailable.
+  | { readonly kind: 'host' } // The API server of the host cluster is unavailable.
+
+export const noFailure: Failure = { kind: 'nodes', nodeNames: [] }
 
 /** What ends an outage, the easiest first. These IDs are the values of `Recovery.until`. */
 const recoveryOrder = [
@@ -106,15 +107,13 @@ export function pickLaterRecovery(a: Recovery, b: Recovery): Recovery {
 }
 
 export function listFailedNodes(failure: Failure): readonly string[] {
-  if ('nodes' in failure) return failure.nodes
-  if ('removed' in failure) return failure.removed
-  return 'drain' in failure ? [failure.drain] : []
+  if (failure.kind === 'nodes' || failure.kind === 'removed') return failure.nodeNames
+  return failure.kind === 'drain' ? [failure.nodeName] : []
 }
 
 /** Lists the pods that restart or lose their volume while their node stays healthy. */
 export function listDirectlyFailedPodNames(failure: Failure): readonly string[] {
-  if ('restart' in failure) return failure.restart
-  return 'disks' in failure ? failure.disks : []
+  return failure.kind === 'restart' || failure.kind === 'disks' ? failure.podNames : []
 }
 
 /** A failure, with everything that follows from it for the pods. */
@@ -140,7 +139,7 @@ export function buildFailureContext(
   const { nodes } = installation
   const failedNodeNames = new Set(listFailedNodes(failure))
   const directlyFailedPodNames = listDirectlyFailedPodNames(failure)
-  const drainResult = 'drain' in failure ? simulateNodeDrain(pods, failure.drain, nodes) : null
+  const drainResult = failure.kind === 'drain' ? simulateNodeDrain(pods, failure.nodeName, nodes) : null
   const blockedEvictions = drainResult?.blockedEvictions ?? []
   const isHitByFailure = ({ name, node }: Pod) =>
     node && (failedNodeNames.has(node.name) || directlyFailedPodNames.includes(name))
@@ -175,15 +174,15 @@ function predictPodRecovery(pod: Pod & ScheduledPod, context: FailureContext): R
   const { failure } = context
   const { startSeconds, persistentVolumeScope, storesClusterData } = pod.workload
   const hasPersistentVolume = persistentVolumeScope !== 'none'
-  const isDiskFailure = 'disks' in failure
+  const isDiskFailure = failure.kind === 'disks'
   // Without a persistent volume, the data is gone whenever the pod is replaced.
   const isDataLost = storesClusterData && (isDiskFailure || !hasPersistentVolume)
   if (isDataLost) return afterRestoreFromBackup
   const losesOnlyTemporaryFiles = isDiskFailure && !hasPersistentVolume
-  const onlyRestarts = 'restart' in failure || losesOnlyTemporaryFiles
+  const onlyRestarts = failure.kind === 'restart' || losesOnlyTemporaryFiles
   if (onlyRestarts) return buildRecoveryAfterDelays(startSeconds)
-  if ('drain' in failure) return predictDrainRecovery(pod, context)
-  if ('removed' in failure) return predictRemovedNodeRecovery(pod, context)
+  if (failure.kind === 'drain') return predictDrainRecovery(pod, context)
+  if (failure.kind === 'removed') return predictRemovedNodeRecovery(pod, context)
   // The node has stopped responding, or the pod has lost a persistent volume without cluster data. The second
   // case has no prediction of its own, and is treated like the first.
   return predictUnresponsiveNodeRecovery(pod, context)
@@ -265,7 +264,8 @@ export function countComponentLosses(
     .map((pod) => ({ name: pod.name, ...predictPodRecovery(pod, context) }))
     .toSorted(compareRecoveries)
   // A disruption budget matters only in a drain. All pods of a component have the same budget.
-  const disruptionBudget = 'drain' in context.failure ? scheduledPods[0]?.workload.disruptionBudget : null
+  const disruptionBudget =
+    context.failure.kind === 'drain' ? scheduledPods[0]?.workload.disruptionBudget : null
   const unavailableCount = disruptionBudget
     ? countUnavailableInDrain(recoveries, scheduledPods.length, disruptionBudget.minHealthyPods)
     : failedPods.length

@@ -67,7 +67,7 @@ function isWholeZoneLost({ nodes }: InstallationModel, { failedNodeNames, common
 
 /** Checks whether the API answers at least some calls while these nodes do not respond. */
 function doesApiSurviveLoss(installation: InstallationModel, failedNodeNames: readonly string[]): boolean {
-  const { api } = predictFailureOutcome(installation, { nodes: failedNodeNames })
+  const { api } = predictFailureOutcome(installation, { kind: 'nodes', nodeNames: failedNodeNames })
   return api.state === 'works' || api.state === 'partly'
 }
 
@@ -117,7 +117,10 @@ function adviseOnOneNode(
   const [nodeName = ''] = failedNodeNames
   if (isApiUp) return [t`Bring node ${nodeName} back, or let your cloud provider replace it.`]
   const sentences = [t`Bring node ${nodeName} back.`]
-  const outcomeIfNodeIsDeleted = predictFailureOutcome(installation, { removed: failedNodeNames })
+  const outcomeIfNodeIsDeleted = predictFailureOutcome(installation, {
+    kind: 'removed',
+    nodeNames: failedNodeNames,
+  })
   const downtimeSecondsRange = outcomeIfNodeIsDeleted.api.seconds
   if (downtimeSecondsRange) {
     sentences.push(

@@ -21,29 +21,26 @@ export function listRecoverySteps(
   failure: Failure,
   { name = 'NAME', namespace = 'NAMESPACE' }: Partial<Release>,
 ): readonly FailureRecoveryStep[] {
-  // A failure is an object with one key, which tells what fails.
-  const isHostApiServerDown = 'host' in failure
-  if (isHostApiServerDown) return [{ text: t`Wait until the host API server responds again.` }]
-  const isBackingStoreDown = 'store' in failure
-  if (isBackingStoreDown) {
-    return [{ text: t`Bring the store back. The control plane then recovers within about 5 minutes.` }]
+  switch (failure.kind) {
+    case 'host':
+      return [{ text: t`Wait until the host API server responds again.` }]
+    case 'store':
+      return [{ text: t`Bring the store back. The control plane then recovers within about 5 minutes.` }]
+    case 'disks':
+      return listLostVolumeSteps(installation, failure, { name, namespace })
+    case 'upgrade':
+      return listNodeUpgradeSteps(installation, namespace)
+    case 'drain':
+      return listDrainSteps(installation, failure, {
+        hasPendingPods: listStuckPods(installation, failure).length > 0,
+      })
+    case 'nodes':
+    case 'removed':
+    case 'restart':
+      return listNodeOrPodFailureSteps(installation, failure, namespace)
   }
-  const areVolumesLost = 'disks' in failure
-  if (areVolumesLost) return listLostVolumeSteps(installation, failure, { name, namespace })
-  const areAllNodesDrainedInTurn = 'upgrade' in failure
-  if (areAllNodesDrainedInTurn) return listNodeUpgradeSteps(installation, namespace)
-  const isOneNodeDrained = 'drain' in failure
-  if (isOneNodeDrained) {
-    const hasPendingPods = listStuckPods(installation, failure).length > 0
-    return listDrainSteps(installation, failure, { hasPendingPods })
-  }
-  return listNodeOrPodFailureSteps(installation, failure, namespace)
 }
 
-/**
- * Lists the steps after nodes stop responding (`nodes`), nodes are deleted (`removed`), or pods restart
- * (`restart`).
- */
 function listNodeOrPodFailureSteps(
   installation: InstallationModel,
   failure: Failure,
@@ -52,7 +49,7 @@ function listNodeOrPodFailureSteps(
   const steps: FailureRecoveryStep[] = []
   const stuckPods = listStuckPods(installation, failure)
   // Tenant pods with a volume stay on an unreachable node, even if the control plane recovers automatically.
-  const hasUnreachableNodes = 'nodes' in failure && failure.nodes.length > 0
+  const hasUnreachableNodes = failure.kind === 'nodes' && failure.nodeNames.length > 0
   const hasStuckTenantPods = hasUnreachableNodes && !installation.hasPrivateNodes
   if (stuckPods.length > 0 || hasStuckTenantPods) {
     steps.push(...listLostNodeSteps(installation, listFailedNodes(failure), stuckPods))

@@ -294,14 +294,23 @@ function listPodNames({ name, replicaCount }: SimulatedWorkload): readonly strin
 
 /** Returns the failure for the first field that the event sets, or null if it sets none. */
 function convertEventToFailure(event: EventInput): Failure | null {
-  if (event.restart) return { restart: event.restart }
-  if (event.disks) return { disks: event.disks }
-  if (event.nodes) return { nodes: event.nodes }
-  if (event.removed) return { removed: event.removed }
+  if (event.restart) return { kind: 'restart', podNames: event.restart }
+  if (event.disks) return { kind: 'disks', podNames: event.disks }
+  if (event.nodes) return { kind: 'nodes', nodeNames: event.nodes }
+  if (event.removed) return { kind: 'removed', nodeNames: event.removed }
   const [drainedNodeName] = event.drain ?? []
-  if (drainedNodeName !== undefined) return { drain: drainedNodeName }
-  if (event.upgrade) return { upgrade: true }
-  if (event.store) return { store: true }
-  if (event.host) return { host: true }
+  if (drainedNodeName !== undefined) return { kind: 'drain', nodeName: drainedNodeName }
+  if (event.upgrade) return { kind: 'upgrade' }
+  if (event.store) return { kind: 'store' }
+  if (event.host) return { kind: 'host' }
   return null
+}
+
+/** A failure in JSON, such as `{ "drain": "a1" }`. Its only key is the kind. */
+export type FailureEvent = Readonly<Partial<Record<Failure['kind'], readonly string[] | string | true>>>
+
+export function convertFailureToEvent(failure: Failure): FailureEvent {
+  if (failure.kind === 'restart' || failure.kind === 'disks') return { [failure.kind]: failure.podNames }
+  if (failure.kind === 'nodes' || failure.kind === 'removed') return { [failure.kind]: failure.nodeNames }
+  return { [failure.kind]: failure.kind === 'drain' ? failure.nodeName : true }
 }

@@ -3,6 +3,7 @@ import type { Config } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { buildAcceptedShortageId } from '../assumptions/node-plan.ts'
 import { predictFailureOutcome } from './failure.ts'
+import { noFailure } from './losses.ts'
 import { buildInstallationModel, type InstallationModel } from './installation.ts'
 import type { Pod, SimulatedComponent } from './placement.ts'
 import { placePods } from './choose-nodes.ts'
@@ -68,7 +69,7 @@ function canAllPodsRun(nodeCount: number, config: ShortageConfig, renderedChart:
 
 /** The state of the API in normal operation is the outcome of a failure in which no node fails. */
 function isApiUpWithoutFailure(installation: InstallationModel, pods: readonly Pod[]): boolean {
-  const { api } = predictFailureOutcome(installation, { nodes: [] }, pods)
+  const { api } = predictFailureOutcome(installation, noFailure, pods)
   return api.state !== 'down'
 }
 

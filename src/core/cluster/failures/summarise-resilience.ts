@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { FailureDomainKind } from '../topology/placement.ts'
 import { predictFailureOutcome } from './failure.ts'
+import { noFailure } from './losses.ts'
 import type { InstallationModel } from './installation.ts'
 import { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
 import { placePods } from './choose-nodes.ts'
@@ -91,7 +92,6 @@ function describeUnscheduledPods(installation: InstallationModel): string | null
     ({ component, replicaCount }) => component === 'controlPlane' && replicaCount === 0,
   )
   if (isScaledToZero) return t`The control plane has 0 replicas`
-  const noFailure = { nodes: [] }
   const outcome = predictFailureOutcome(installation, noFailure, placePods(nodes, workloads))
   if (outcome.api.state === 'down') return t`The API will not start: its pods cannot be scheduled`
   const pendingPodCount = outcome.pending.length
@@ -107,7 +107,7 @@ function describeFirstOutage(installation: InstallationModel): string | null {
   const { nodes, workloads } = installation
   const pods = placePods(nodes, workloads)
   for (const { name: nodeName } of nodes) {
-    const { api } = predictFailureOutcome(installation, { nodes: [nodeName] }, pods)
+    const { api } = predictFailureOutcome(installation, { kind: 'nodes', nodeNames: [nodeName] }, pods)
     const isDataLost = api.state === 'lost'
     if (isDataLost) return t`If node ${nodeName} fails, all data is lost: there is no persistent volume`
     if (api.state !== 'down') continue

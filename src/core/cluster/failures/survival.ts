@@ -72,7 +72,7 @@ function isApiUpAfterEachFailure(
   apiPods: readonly Pod[],
 ): boolean {
   const isApiUp = (failedNodes: readonly SchedulableNode[]): boolean => {
-    const failure = { nodes: failedNodes.map(({ name }) => name) }
+    const failure = { kind: 'nodes', nodeNames: failedNodes.map(({ name }) => name) } as const
     const { api } = predictFailureOutcome(installation, failure, apiPods)
     // `partly` means that some calls fail, while the API is still up.
     return api.state === 'works' || api.state === 'partly'

@@ -67,7 +67,8 @@ test.each<[string, JsonObject, boolean]>([
   expect([
     view.findings.some(({ rule }) => /persistence|host-path/.test(rule)),
     (await change('0.36', values)).some(({ name }) => /emptied|left-on-node/.test(name)),
-    predictFailureOutcome(installation, { restart: ['my-vcluster-0'] }).api.state === 'lost',
+    predictFailureOutcome(installation, { kind: 'restart', podNames: ['my-vcluster-0'] }).api.state ===
+      'lost',
   ]).toEqual([isLost, isLost, isLost])
 })
 

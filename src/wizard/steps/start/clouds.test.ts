@@ -27,7 +27,7 @@ const oldDraft: Config = {
 
 function nodeUpgrade(config: Config) {
   const installation = buildInstallationModel(config, viewOf(config))
-  return installation && predictFailureOutcome(installation, { upgrade: true })
+  return installation && predictFailureOutcome(installation, { kind: 'upgrade' })
 }
 
 test('DNS survives drains in a row only with its budget, which never holds a single pod', () => {
