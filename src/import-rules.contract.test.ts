@@ -434,6 +434,7 @@ const layerOf = (file: string): (typeof layers)[number] | undefined =>
 const entryPoints = new Set([
   'core/index.ts',
   'core/derive.ts',
+  'core/warm-up.ts',
   'core/chart/load-version.ts',
   'core/chart/releases/chart-source.ts',
   'core/chart/releases/listed-chart.ts',

@@ -27,7 +27,7 @@ const rules = {
   'rules-e': /src\/core\/checks\/rules\/[e-l][\w-]*\//,
   'rules-m': /src\/core\/checks\/rules\/[m-r][\w-]*\//,
   'rules-s': /src\/core\/checks\/rules\/[s-z][\w-]*\//,
-  engine: /src\/core\/(derive|chart\/load-version)\.ts$/,
+  engine: /src\/core\/(derive|warm-up|chart\/load-version)\.ts$/,
   picture: /src\/app\/(diagram\/Diagram|shell\/StepStatus|base\/state\/apply-chart-list)\.tsx?$/,
 }
 

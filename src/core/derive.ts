@@ -3,14 +3,12 @@ import { listHostChecks, needsUserAttention, needsDisabledClusterRole } from './
 import { listMirroredImages } from './cluster/topology/images.ts'
 import type { Config } from './config.ts'
 import { findNodeShortage } from './cluster/failures/shortage.ts'
-import { newestKnownKubeMinor, validateObjects } from './checks/kubernetes/validate.ts'
 import { buildValuesFileText } from './exchange/values-file/file-text.ts'
 import { findValuesToFill, flagFindingsAboutValuesToFill } from './checks/values-to-fill.ts'
-import { deriveValuesOnly, type DerivedView } from './derive-values.ts'
+import type { DerivedView } from './derive-values.ts'
 import {
   mergeConfigValues,
   renderConfig,
-  buildRenderInput,
   type LoadedChart,
   type RenderedConfig,
 } from './chart/render-config.ts'
@@ -27,7 +25,6 @@ import { formatMirrorCommands } from './exchange/installers/shared/own-registry.
 import type { TeamPolicy } from './checks/team/team-policy.ts'
 import type { InstallContributions } from './cluster/needs/prerequisites.ts'
 import { isSameJson } from './text/values/tree.ts'
-import { dumpValuesYaml } from './text/values/write-yaml.ts'
 import { listNewerChartFindings, tolerateUnknownKeys } from './checks/newer-chart.ts'
 
 export { buildExampleConfig } from './checks/engine/example-config.ts'
@@ -212,7 +209,7 @@ function checkHostCluster(
   )
 }
 
-function getManifests({ renderResult }: RenderedConfig): DerivedView['manifests'] {
+export function getManifests({ renderResult }: RenderedConfig): DerivedView['manifests'] {
   return renderResult?.ok ? renderResult.manifests : []
 }
 
@@ -291,71 +288,4 @@ export function deriveWithLastFindings(
   const { catalog, minimalOverrides, effectiveValues } = mergeConfigValues(config, loadedChart)
   const valuesYaml = buildValuesFileText(config, catalog, minimalOverrides)
   return { ...lastView, minimalOverrides, effectiveValues, valuesYaml }
-}
-
-/**
- * Runs the parts of `derive` one by one, pauses after each, and discards the results. JavaScript
- * engines compile a function on its first call. Doing that in short, separate tasks keeps a slow phone
- * responsive, and makes the first real call as fast as later ones.
- */
-export function* warmUpDerive(config: Config, loadedChart: LoadedChart): Generator<undefined> {
-  const renderedConfig = yield* warmUpRendering(config, loadedChart)
-  yield* warmUpRules(config, loadedChart, renderedConfig)
-
-  const { catalog, minimalOverrides, effectiveValues } = renderedConfig
-  dumpValuesYaml(catalog, minimalOverrides)
-  yield
-  buildValuesFileText(config, catalog, minimalOverrides)
-  yield
-  const manifests = getManifests(renderedConfig)
-  findNodeShortage(config, { manifests, effectiveValues })
-  yield
-  const noMirrorCommands = ''
-  listHostChecks(config, { manifests, effectiveValues, lacksClusterRole: false }, noMirrorCommands)
-  yield
-  derive(config, loadedChart, { rulesToRun: [] })
-  yield
-}
-
-function* warmUpRendering(
-  config: Config,
-  { catalog, chart }: LoadedChart,
-): Generator<undefined, RenderedConfig> {
-  const { minimalOverrides, effectiveValues } = deriveValuesOnly(config, catalog)
-  yield
-  yield* chart.warmUpInSteps(buildRenderInput(config, effectiveValues))
-  const rejections = chart.validate(effectiveValues)
-  yield
-  const renderResult = chart.render(buildRenderInput(config, effectiveValues))
-  yield
-  return { catalog, minimalOverrides, effectiveValues, rejections, renderResult }
-}
-
-/** Running this many rules takes about as long as rendering one template. */
-const rulesPerWarmUpStep = 3
-
-function* warmUpRules(
-  config: Config,
-  loadedChart: LoadedChart,
-  renderedConfig: RenderedConfig,
-): Generator<undefined> {
-  const defaultEnvironment: RuleEnvironment = {}
-  const ruleInput = buildRuleInput(toNewInstallation(config), loadedChart, defaultEnvironment, renderedConfig)
-  for (const object of ruleInput.renderedChart?.objects ?? []) {
-    validateObjects([object], newestKnownKubeMinor)
-    yield
-  }
-  for (let index = 0; index < rules.length; index += rulesPerWarmUpStep) {
-    runRules(ruleInput, rules.slice(index, index + rulesPerWarmUpStep))
-    yield
-  }
-}
-
-/** Returns the config as a new installation, so that the rules do not render the running release as well. */
-function toNewInstallation(config: Config): Config {
-  return {
-    ...config,
-    release: { ...config.release, isUpgrade: false },
-    cluster: { ...config.cluster, previous: null },
-  }
 }

@@ -1,5 +1,6 @@
 import type { Config, LoadedChart } from '../../../core/index.ts'
 import type * as Deriving from '../../../core/derive.ts'
+import type * as WarmUp from '../../../core/warm-up.ts'
 import type { SetUp } from '../../../wizard/set-ups/set-up.ts'
 import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 
@@ -9,8 +10,9 @@ import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 
 export interface Engine extends Pick<
   typeof Deriving,
-  'deriveIncrementally' | 'deriveWithLastFindings' | 'deriveManifests' | 'warmUpDerive'
+  'deriveIncrementally' | 'deriveWithLastFindings' | 'deriveManifests'
 > {
+  readonly warmUpDerive: typeof WarmUp.warmUpDerive
   readonly chart: LoadedChart
   /** The features that take several settings, such as a proxy. */
   readonly setUps: readonly SetUp[]
@@ -21,13 +23,18 @@ export interface Engine extends Pick<
  * the engine, because the user may choose another chart version in the meantime.
  */
 export async function loadEngine(config: Config): Promise<Engine> {
-  const [{ deriveIncrementally, deriveWithLastFindings, deriveManifests, warmUpDerive }, { setUps }, chart] =
-    await Promise.all([
-      import('../../../core/derive.ts'),
-      // This module has the code of the user's actions, and also exports the set-ups.
-      import('../../../wizard/actions/perform.ts'),
-      loadBuiltInOrPackagedChart(config.chart, config.cluster.previous?.chart),
-    ])
+  const [
+    { deriveIncrementally, deriveWithLastFindings, deriveManifests },
+    { warmUpDerive },
+    { setUps },
+    chart,
+  ] = await Promise.all([
+    import('../../../core/derive.ts'),
+    import('../../../core/warm-up.ts'),
+    // This module has the code of the user's actions, and also exports the set-ups.
+    import('../../../wizard/actions/perform.ts'),
+    loadBuiltInOrPackagedChart(config.chart, config.cluster.previous?.chart),
+  ])
   if (!chart) throw new Error(`Chart ${config.chart} is not offered`)
   return { chart, setUps, deriveIncrementally, deriveWithLastFindings, deriveManifests, warmUpDerive }
 }
