@@ -22,6 +22,12 @@ const layers: readonly {
     why: "the port of Go's behaviour is self-contained",
   },
   { folder: 'core/text/formats', may: [], packages: [], why: 'format checks only look at a string' },
+  {
+    folder: 'core/text/kubernetes',
+    may: ['core/text/formats'],
+    packages: [],
+    why: "the port of Kubernetes' arithmetic and operators knows nothing about vCluster",
+  },
   { folder: 'core/text/tables', may: [], packages: [], why: 'tables are read without knowing their purpose' },
   {
     folder: 'core/text/shell',

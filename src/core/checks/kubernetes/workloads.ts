@@ -4,6 +4,7 @@ import type { JobSpec } from 'kubernetes-types/batch/v1'
 import type { LabelSelectorRequirement } from 'kubernetes-types/meta/v1'
 import type { PodDisruptionBudgetSpec } from 'kubernetes-types/policy/v1'
 import { t } from '../../../i18n/index.ts'
+import { applyLabelOperator } from '../../text/kubernetes/label-operators.ts'
 import {
   type ChecksByKubernetesType,
   isUnsetField,
@@ -118,12 +119,8 @@ function matchesRequirement(
   labels: StringMap,
 ): boolean {
   const value = Object.hasOwn(labels, key) ? labels[key] : undefined
-  if (operator === 'In') return value !== undefined && values.includes(value)
-  if (operator === 'NotIn') return value === undefined || !values.includes(value)
-  if (operator === 'Exists') return value !== undefined
-  if (operator === 'DoesNotExist') return value === undefined
   // An unknown operator is a fault of its own, so it does not also count as a mismatch.
-  return true
+  return applyLabelOperator(operator, value, values) ?? true
 }
 
 /**

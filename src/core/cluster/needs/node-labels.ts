@@ -1,3 +1,4 @@
+import { applyLabelOperator } from '../../text/kubernetes/label-operators.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import type { HostNode } from '../host/host-facts.ts'
 import type { LabelRequirement } from './check.ts'
@@ -57,23 +58,9 @@ function isInvalidComparison({ operator, values }: LabelRequirement): boolean {
 
 /** Applies the operator of a requirement to the value of a label. */
 function checkLabelValue(value: LabelValue, { operator, values }: LabelRequirement): MatchOrUnknown {
-  const hasLabel = value !== null
-  switch (operator) {
-    case 'Exists':
-      return hasLabel
-    case 'DoesNotExist':
-      return !hasLabel
-    case 'In':
-      return hasLabel && values.includes(value)
-    case 'NotIn':
-      return !hasLabel || !values.includes(value)
-    case 'Gt':
-      return hasLabel && Number(value) > Number(values[0])
-    case 'Lt':
-      return hasLabel && Number(value) < Number(values[0])
-    default:
-      return null
-  }
+  if (operator === 'Gt') return value !== null && Number(value) > Number(values[0])
+  if (operator === 'Lt') return value !== null && Number(value) < Number(values[0])
+  return applyLabelOperator(operator, value ?? undefined, values)
 }
 
 /**

@@ -1,4 +1,5 @@
 import { isObject, type Json } from '../../text/json.ts'
+import { applyLabelOperator } from '../../text/kubernetes/label-operators.ts'
 import { read } from '../../text/values/tree.ts'
 
 /**
@@ -18,18 +19,8 @@ export function matchesLabelSelector(
 }
 
 function matchesExpression(expression: Json, labels: Readonly<Record<string, string>>): boolean {
-  const labelValue = labels[read.string(expression, ['key'])]
-  const isListed = labelValue !== undefined && read.list(expression, ['values']).includes(labelValue)
-  switch (read.string(expression, ['operator'])) {
-    case 'In':
-      return isListed
-    case 'NotIn':
-      return !isListed
-    case 'Exists':
-      return labelValue !== undefined
-    case 'DoesNotExist':
-      return labelValue === undefined
-    default:
-      return false
-  }
+  const key = read.string(expression, ['key'])
+  const labelValue = Object.hasOwn(labels, key) ? labels[key] : undefined
+  const operator = read.string(expression, ['operator'])
+  return applyLabelOperator(operator, labelValue, read.list(expression, ['values'])) ?? false
 }

@@ -1,3 +1,4 @@
+import { applyLabelOperator } from '../../../core/text/kubernetes/label-operators.ts'
 import { getTracedValue, getStringOrEmpty, type TracedMap } from '../traced.ts'
 
 // Tests Kubernetes objects against a label selector, such as `tier=prod,!legacy,env in (a, b)`. Kustomize
@@ -8,9 +9,8 @@ type MetadataField = 'labels' | 'annotations'
 /** One condition of a selector, such as `tier=prod`, `!legacy` or `env in (a, b)`. */
 interface SelectorTerm {
   readonly key: string
-  /** Null if the term is only about whether the key exists. */
-  readonly values: readonly string[] | null
-  readonly isNegated: boolean
+  readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist'
+  readonly values: readonly string[]
 }
 
 const commaOutsideParenthesesPattern = /,(?![^(]*\))/
@@ -39,20 +39,17 @@ function parseSelectorTerm(text: string): SelectorTerm {
   const { negation, key = '', operator, operand = '' } = termPattern.exec(text)?.groups ?? {}
   const operandWithoutParentheses = operand.replace(/^\(|\)$/g, '')
   const values = operandWithoutParentheses.split(/\s*,\s*/)
-  return {
-    key,
-    values: operator ? values : null,
-    isNegated: negation === '!' || operator === '!=' || operator === 'notin',
-  }
+  const isNegated = negation === '!' || operator === '!=' || operator === 'notin'
+  if (!operator) return { key, operator: isNegated ? 'DoesNotExist' : 'Exists', values: [] }
+  return { key, operator: isNegated ? 'NotIn' : 'In', values }
 }
 
 function meetsTerm(
   object: TracedMap,
   metadataField: MetadataField,
-  { key, values, isNegated }: SelectorTerm,
+  { key, operator, values }: SelectorTerm,
 ): boolean {
   const path = ['metadata', metadataField, key]
-  const hasKey = getTracedValue(object, path) !== undefined
-  const isMatch = hasKey && (values === null || values.includes(getStringOrEmpty(object, path)))
-  return isNegated ? !isMatch : isMatch
+  const value = getTracedValue(object, path) && getStringOrEmpty(object, path)
+  return applyLabelOperator(operator, value, values) === true
 }
