@@ -1,7 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { affinityListKeys } from '../topology/anti-affinity.ts'
-import { type PlacementRule, readPlacementRules } from '../topology/placement.ts'
-import { matchesLabelSelector } from '../topology/selector.ts'
+import { countNeededNodesAndZones, listSpreadNeeds } from '../footprint/needed-nodes.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { type Platform, getPlatformFacts } from '../../chart/facts/platform.ts'
 import type { JsonObject } from '../../text/json.ts'
@@ -96,10 +95,7 @@ function listTopologyChecks(
   alternatives: readonly LabelAlternative[],
   platform: Platform | null,
 ): readonly HostCheck[] {
-  const zoneCountsOfRules = readPlacementRules(workload).map((rule) =>
-    countNeededZones(rule, workload.replicas),
-  )
-  const zoneCount = Math.max(1, ...zoneCountsOfRules)
+  const zoneCount = countNeededNodesAndZones(listSpreadNeeds(workload), { hasPods: true }).requiredZoneCount
   const checks: HostCheck[] = []
   for (const key of listRequiredTopologyKeys(workload.podSpec)) {
     if (isAlwaysMet({ key, operator: 'Exists', values: [] }, platform)) continue
@@ -127,24 +123,10 @@ function isAlwaysMet({ key, operator, values }: LabelRequirement, platform: Plat
 }
 
 /** Whether a required anti-affinity keeps the replicas on different nodes. */
-function needsOneNodePerReplica({ podSpec, podLabels }: Workload): boolean {
-  const terms = read.objectList(podSpec, ['affinity', 'podAntiAffinity', affinityListKeys.required])
-  return terms.some(
-    (term) =>
-      term['topologyKey'] === 'kubernetes.io/hostname' &&
-      matchesLabelSelector(term['labelSelector'], podLabels),
+function needsOneNodePerReplica(workload: Workload): boolean {
+  return listSpreadNeeds(workload).some(
+    ({ domain, ruleKind, isRequired }) => isRequired && domain === 'node' && ruleKind === 'anti-affinity',
   )
-}
-
-function countNeededZones(rule: PlacementRule, replicaCount: number): number {
-  const isRequiredZoneRule = rule.isRequired && rule.domainKind === 'zone'
-  if (!isRequiredZoneRule) return 1
-  const isAntiAffinity = rule.kind === 'apart'
-  if (isAntiAffinity) return replicaCount
-  // A spread constraint is met with `minDomains` zones. With fewer zones, it allows only `maxSkew` pods per
-  // zone, which can be enough: 4 replicas with a skew of 2 fit into 2 zones, even if `minDomains` is 3.
-  const zoneCountAtMaxSkew = Math.ceil(replicaCount / rule.skew)
-  return Math.min(rule.minDomains, zoneCountAtMaxSkew)
 }
 
 /**

@@ -117,3 +117,27 @@ test('reports a missing runtime class of the workloads', async () => {
   )
   expect(findings.map(({ rule }) => rule)).toContain('runtimeclass-missing')
 })
+
+test.each([
+  { topologyKey: 'kubernetes.io/hostname', matchLabelKeys: [], counts: [3] },
+  { topologyKey: 'topology.kubernetes.io/zone', matchLabelKeys: [], counts: [1, 3] },
+  { topologyKey: 'kubernetes.io/hostname', matchLabelKeys: ['apps.kubernetes.io/pod-index'], counts: [1] },
+])(
+  'anti-affinity by $topologyKey and $matchLabelKeys needs $counts nodes and zones',
+  async ({ counts, ...term }) => {
+    const { hostCheckResults } = await viewOf({
+      ...on('controlPlane.backingStore.etcd.embedded'),
+      'controlPlane.statefulSet.highAvailability.replicas': 3,
+      'controlPlane.statefulSet.scheduling.nodeSelector': { pool: 'a' },
+      'controlPlane.statefulSet.scheduling.affinity.podAntiAffinity': {
+        requiredDuringSchedulingIgnoredDuringExecution: [
+          { ...term, labelSelector: { matchLabels: { app: 'vcluster' } } },
+        ],
+      },
+    })
+    const nodes = hostCheckResults
+      .map(({ requiredObject }) => requiredObject)
+      .filter(({ kind }) => kind === 'Node')
+    expect(nodes.map(({ count = 1 }) => count)).toEqual(counts)
+  },
+)
