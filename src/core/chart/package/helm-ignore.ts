@@ -46,7 +46,7 @@ function parseIgnoreRule(ruleText: string): IgnoreRule {
   // A glob with a slash, such as `/docs` or `docs/*.md`, is compared with the whole path from the chart's
   // folder. Any other glob is compared with the base name.
   const isGlobForWholePath = glob.includes('/')
-  const matchesGlob = compileGlob(glob.startsWith('/') ? glob.slice(1) : glob)
+  const matchesGlob = compileGlob(glob.startsWith('/') ? glob.slice(1) : glob, 'path.Match')
   return {
     isNegated,
     isOnlyForFolders,

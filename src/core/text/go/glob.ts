@@ -4,23 +4,45 @@ import { escapeForGoRegex, GoRegex } from './regex/regex.ts'
 // a regular expression for our Go engine, so the time is proportional to the length of the path for any
 // pattern.
 
-/**
- * Matches one element of a glob: a class such as `[!a-z]`, an escaped character, `**`, or any single
- * character.
- */
-const globElementPattern = /\[(?<negation>[!^]?)(?<classMembers>[^\]]+)\]|\\(?<escapedCharacter>.?)|\*\*|./gs
+interface GlobSyntax {
+  /** The regular expressions for the wildcards. */
+  readonly wildcards: Readonly<Record<string, string>>
+  /** Whether `{a,b}` lists alternatives. */
+  readonly hasBraces: boolean
+  /** The characters that negate a class, as in `[!a]`. */
+  readonly negations: string
+}
 
-/**
- * Returns a matcher for paths. `*` and `?` stay within a folder, and `**` does not. `[a-z]`, `[!a]` and
- * `{one,other}` work too.
- */
-export function compileGlob(glob: string): (filePath: string) => boolean {
+const withinName = { '?': '[^/]', '*': '[^/]*', '**': '[^/]*', '**/': '[^/]*/' }
+const acrossSlashes = { '?': '.', '*': '.*', '**': '.*', '**/': '.*/' }
+
+/** Named after the libraries that Helm, Argo CD and Flux use. */
+const syntaxByDialect = {
+  'path.Match': { wildcards: withinName, hasBraces: false, negations: '^' },
+  /** As in shell expressions and `git ls-files`. */
+  fnmatch: { wildcards: acrossSlashes, hasBraces: false, negations: '!^' },
+  gobwas: { wildcards: { ...withinName, '**': '.*', '**/': '.*/' }, hasBraces: true, negations: '!' },
+  'gobwas-without-separator': { wildcards: acrossSlashes, hasBraces: true, negations: '!' },
+  doublestar: {
+    wildcards: { ...withinName, '**': '.*', '**/': '(?:.*/)?' },
+    hasBraces: true,
+    negations: '!^',
+  },
+} satisfies Record<string, GlobSyntax>
+
+export type GlobDialect = keyof typeof syntaxByDialect
+
+/** Matches a class such as `[!a-z]`, an escaped character, two stars, or any single character. */
+const globElementPattern = /\[(?<classMembers>[!^]?.[^\]]*)\]|\\(?<escapedCharacter>.?)|\*\*\/?|./gsu
+
+export function compileGlob(glob: string, dialect: GlobDialect): (filePath: string) => boolean {
+  const syntax: GlobSyntax = syntaxByDialect[dialect]
   let regexSource = ''
   let openBraceCount = 0
   for (const match of glob.matchAll(globElementPattern)) {
     const [element] = match
     const isWithinBraces = openBraceCount > 0
-    if (element === '{') {
+    if (syntax.hasBraces && element === '{') {
       regexSource += '(?:'
       openBraceCount++
     } else if (isWithinBraces && element === '}') {
@@ -29,20 +51,20 @@ export function compileGlob(glob: string): (filePath: string) => boolean {
     } else if (isWithinBraces && element === ',') {
       regexSource += '|'
     } else {
-      regexSource += translateElement(match)
+      regexSource += translateElement(match, syntax)
     }
   }
-  const regex = new GoRegex(`^(?:${regexSource})$`)
+  // Helm closes the braces that a pattern leaves open.
+  const regex = new GoRegex(`^(?s:${regexSource}${')'.repeat(openBraceCount)})$`)
   return (filePath) => regex.matches(filePath)
 }
 
 /** Translates a match of `globElementPattern` that is not part of the syntax of braces. */
-function translateElement(match: RegExpExecArray): string {
+function translateElement(match: RegExpExecArray, { wildcards, negations }: GlobSyntax): string {
   const [element] = match
-  if (element === '**') return '(?s:.*)'
-  if (element === '*') return '[^/]*'
-  if (element === '?') return '[^/]'
-  const { negation, classMembers, escapedCharacter } = match.groups ?? {}
-  if (classMembers) return negation ? `[^${classMembers}]` : `[${classMembers}]`
-  return escapeForGoRegex(escapedCharacter ?? element)
+  const { classMembers, escapedCharacter } = match.groups ?? {}
+  if (!classMembers) return wildcards[element] ?? escapeForGoRegex(escapedCharacter ?? element)
+  const isNegated = classMembers.length > 1 && negations.includes(classMembers.charAt(0))
+  const members = classMembers.slice(isNegated ? 1 : 0).replaceAll(/(?<!\\)[[^]/g, '\\$&')
+  return isNegated ? `[^${members}]` : `[${members}]`
 }

@@ -6,7 +6,7 @@ import {
   type Repository,
 } from '../repository.ts'
 import { getTracedMap, getTracedString, isTracedTrue, type TracedMap } from '../traced.ts'
-import { compileGlobPattern, type GlobStyle } from './glob-patterns.ts'
+import { compileGlob } from '../../../core/text/go/glob.ts'
 
 // Reads a source of an Argo CD Application that is a plain directory of manifests.
 
@@ -60,9 +60,7 @@ function compileFileFilter(
 ): ((relativePath: string) => boolean) | null {
   const pattern = getTracedString(source, ['directory', field])
   if (!pattern) return null
-  // In this style of glob, a `*` also matches slashes.
-  const globStyle: GlobStyle = 'manifests'
-  return compileGlobPattern(pattern.value, globStyle)
+  return compileGlob(pattern.value, 'gobwas-without-separator')
 }
 
 /** Reports the first Jsonnet file, and the Application that uses Jsonnet, so that both files have a gap. */

@@ -1,4 +1,4 @@
-import { compileGlobPattern } from '../argo/glob-patterns.ts'
+import { compileGlob } from '../../../core/text/go/glob.ts'
 
 // Implements the operators of a shell that Flux allows after the name of a variable, as in `${name^^}`,
 // `${name:1:3}`, `${name/old/new}` and `${name#prefix}`.
@@ -86,7 +86,7 @@ function removeGlobMatch(
   glob: string,
   { isSuffix, prefersLongest }: { readonly isSuffix: boolean; readonly prefersLongest: boolean },
 ): string {
-  const matchesGlob = compileGlobPattern(glob, 'shell')
+  const matchesGlob = compileGlob(glob, 'fnmatch')
   const maxLength = Math.min(value.length, maxGlobMatchLength)
   const ascendingLengths = Array.from({ length: maxLength + 1 }, (_, length) => length)
   const lengthsToTry = prefersLongest ? ascendingLengths.toReversed() : ascendingLengths

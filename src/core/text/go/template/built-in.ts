@@ -110,7 +110,7 @@ export function buildFilesObject(files: readonly ChartPackageFile[]): GoObject {
       Get: defineGoFunction(['string'], ([name]) => bytesToGoString(readFile(name))),
       GetBytes: defineGoFunction(['string'], ([name]) => buildBytesObject(readFile(name))),
       Glob: defineGoFunction(['string'], ([pattern]) => {
-        const matchesGlob = compileGlob(pattern)
+        const matchesGlob = compileGlob(pattern, 'gobwas')
         return buildFilesObject(files.filter(({ name }) => matchesGlob(name)))
       }),
       AsConfig: defineGoFunction([], () => formatAsYamlMap(bytesToGoString)),
