@@ -4,23 +4,21 @@ import {
   type BillionthsByResource,
   billionthsPerUnit,
   convertBillionthsToNumber,
-} from './exact-quantities.ts'
+} from '../../text/kubernetes/exact-quantities.ts'
+import {
+  type AdmittedContainer,
+  applyLimitRangeDefaults,
+  sumResourceUsages,
+} from '../../text/kubernetes/pod-usage.ts'
 import type { DecodedPod } from './containers.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { explainAlsoRequired, explainNotFound, type Reason } from './reasons.ts'
-import {
-  type AdmittedContainer,
-  applyLimitRangeDefaults,
-  countObjectsForQuota,
-  sumResourceUsages,
-  sumWorkloadUsage,
-  type DecodedManifest,
-} from './resource-usage.ts'
+import { countObjectsForQuota, sumWorkloadUsage, type DecodedManifest } from './resource-usage.ts'
 
 // Simulates the admission controllers of Kubernetes for a release in an empty namespace. It finds pods and
 // objects that would be rejected because of the release's own LimitRange or ResourceQuota, or because their
-// service account is missing.
+// service account is missing. CoreDNS is not among these objects, because the syncer creates it later.
 
 type LimitRangeItem = ApiServerDecoded<Core.LimitRangeItem>
 

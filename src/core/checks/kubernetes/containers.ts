@@ -1,6 +1,6 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
-import { isValidResourceDivisor } from './exact-quantities.ts'
+import { isValidResourceDivisor } from '../../text/kubernetes/exact-quantities.ts'
 import {
   type ChecksByKubernetesType,
   hasDuplicateKeys,

@@ -8,7 +8,7 @@ import {
   explainQuantityFormat,
   parseQuantityToBillionths,
   type BillionthsByResource,
-} from './exact-quantities.ts'
+} from '../../text/kubernetes/exact-quantities.ts'
 import { explainDuplicateValue, explainValueIsRequired, explainExpectedType } from './reasons.ts'
 
 // Decodes a manifest into its Kubernetes type as the API server does before it validates it.

@@ -1,10 +1,7 @@
 import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
-import {
-  type BillionthsByResource,
-  billionthsPerUnit,
-  convertBillionthsToNumber,
-} from './exact-quantities.ts'
+import { billionthsPerUnit, convertBillionthsToNumber } from '../../text/kubernetes/exact-quantities.ts'
+import { resolveLimitRangeDefaults } from '../../text/kubernetes/pod-usage.ts'
 import { type ChecksByKubernetesType, hasDuplicateKeys } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
@@ -23,11 +20,6 @@ import { canOvercommitResource, checkContainerResourceName } from './resources.t
 
 type LimitRangeItem = ApiServerDecoded<Core.LimitRangeItem>
 
-interface LimitRangeDefaults {
-  readonly defaultLimits: BillionthsByResource
-  readonly defaultRequests: BillionthsByResource
-}
-
 const builtInItemTypes = ['Pod', 'Container', 'PersistentVolumeClaim']
 
 /** The fields of an item that map resource names to amounts. */
@@ -44,18 +36,6 @@ const orderedFieldPairs = [
 ] as const
 
 export const limitRangeChecksByType: ChecksByKubernetesType = { LimitRangeSpec: validateLimitRangeSpec }
-
-/**
- * Returns the default limits and requests of an item. For containers, the API server derives missing ones
- * from `max` and `min`.
- */
-export function resolveLimitRangeDefaults(item: LimitRangeItem): LimitRangeDefaults {
-  if (item.type !== 'Container') {
-    return { defaultLimits: item.default ?? {}, defaultRequests: item.defaultRequest ?? {} }
-  }
-  const defaultLimits = { ...item.max, ...item.default }
-  return { defaultLimits, defaultRequests: { ...item.min, ...defaultLimits, ...item.defaultRequest } }
-}
 
 function validateLimitRangeSpec(
   { limits: items = [] }: ApiServerDecoded<Core.LimitRangeSpec>,

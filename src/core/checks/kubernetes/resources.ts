@@ -4,7 +4,7 @@ import {
   type BillionthsByResource,
   parseQuantityToBillionths,
   convertToThousandths,
-} from './exact-quantities.ts'
+} from '../../text/kubernetes/exact-quantities.ts'
 import type { ChecksByKubernetesType } from './checks.ts'
 import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'

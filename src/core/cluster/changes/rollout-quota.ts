@@ -12,9 +12,6 @@ import { hasPodTemplateChanged, type RenderedRelease, findReleaseObjects } from 
 
 const quotaPath = splitDottedPath('policies.resourceQuota.quota')
 
-/** Sums of fractions, such as 0.1 + 0.2 CPUs, must not exceed a limit by a rounding error. */
-const roundingTolerance = 1e-9
-
 /**
  * Returns one effect for each limit of the quota that the rollout exceeds. The pods of tenants are not
  * counted, so the real usage may be higher.
@@ -64,5 +61,5 @@ function readQuotaLimits(objects: readonly JsonObject[]): JsonObject {
 /** A limit that is not a valid quantity is never exceeded. */
 function exceedsLimit(usage: number, limitQuantity: Json): boolean {
   const limit = quantityToNumber(limitQuantity) ?? Infinity
-  return usage > limit + roundingTolerance
+  return usage > limit
 }

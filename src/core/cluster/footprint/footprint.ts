@@ -1,5 +1,5 @@
 import type { Manifest } from '../../chart/render/chart.ts'
-import { type ContainerRole, getContainerRole, computePeakTotalOfContainers } from '../topology/pod-peak.ts'
+import { readPodResources } from '../topology/pod-resources.ts'
 import { listBackupVolumeClaims } from '../topology/host-manifests.ts'
 import {
   findControlPlaneWorkload,
@@ -9,6 +9,11 @@ import {
 } from '../topology/workloads.ts'
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
+import {
+  type BillionthsByResource,
+  convertBillionthsToNumber,
+} from '../../text/kubernetes/exact-quantities.ts'
+import { type AdmittedContainer, computePodUsage, isSidecar } from '../../text/kubernetes/pod-usage.ts'
 import { read } from '../../text/values/tree.ts'
 import {
   countNeededNodesAndZones,
@@ -74,7 +79,8 @@ interface PodFootprint {
 
 interface ContainerFootprint {
   readonly name: string
-  readonly role: ContainerRole
+  /** `init` ends before the main containers start; a `sidecar` is an init container that keeps running. */
+  readonly role: 'main' | 'init' | 'sidecar'
   readonly requests: ResourceTotals
   /** A resource is null if it has no limit. */
   readonly limits: ResourceTotals<number | null>
@@ -174,42 +180,45 @@ function measureWorkload(workload: Workload, origin: WorkloadFootprint['origin']
   }
 }
 
-/** A pod needs the most that its containers use at the same time, during or after initialisation. */
-function measurePod({ initContainers, containers: mainContainers }: PodContainers): PodFootprint {
+function measurePod(podContainers: PodContainers): PodFootprint {
+  const pod = readPodResources(podContainers)
   const containers = [
-    ...initContainers.map((container) => measureContainer(container, { isInit: true })),
-    ...mainContainers.map((container) => measureContainer(container, { isInit: false })),
+    ...pod.initContainers.map((container) =>
+      measureContainer(container, isSidecar(container) ? 'sidecar' : 'init'),
+    ),
+    ...pod.containers.map((container) => measureContainer(container, 'main')),
   ]
-  const computePodRequest = (resource: ResourceName): number =>
-    computePeakTotalOfContainers(containers, ({ requests }) => requests[resource]) ?? 0
+  const usage = computePodUsage(pod)
   const computePodLimit = (resource: ResourceName): number | null =>
-    computePeakTotalOfContainers(containers, ({ limits }) => limits[resource])
+    containers.some(({ limits }) => limits[resource] === null)
+      ? null
+      : (getAmount(usage, 'limits', resource) ?? 0)
   return {
     containers,
-    requests: computeForEachResource(computePodRequest),
+    requests: computeForEachResource((resource) => getAmount(usage, 'requests', resource) ?? 0),
     limits: computeForEachResource(computePodLimit),
   }
 }
 
-/**
- * Reads the requests and limits of a container. If only a limit is set, Kubernetes uses it as the request.
- */
-function measureContainer(container: Json, { isInit }: { readonly isInit: boolean }): ContainerFootprint {
-  const resources = read.object(container, ['resources'])
-  const readLimit = (name: string): number | null =>
-    quantityToNumber(read.object(resources, ['limits'])[name])
-  const readRequest = (name: string): number =>
-    quantityToNumber(read.object(resources, ['requests'])[name]) ?? readLimit(name) ?? 0
+function measureContainer(
+  { name, quotaUsage }: AdmittedContainer,
+  role: ContainerFootprint['role'],
+): ContainerFootprint {
   return {
-    name: read.string(container, ['name']),
-    role: getContainerRole(container, { isInit }),
-    requests: {
-      cpu: readRequest('cpu'),
-      memory: readRequest('memory'),
-      ephemeral: readRequest('ephemeral-storage'),
-    },
-    limits: { cpu: readLimit('cpu'), memory: readLimit('memory'), ephemeral: readLimit('ephemeral-storage') },
+    name,
+    role,
+    requests: computeForEachResource((resource) => getAmount(quotaUsage, 'requests', resource) ?? 0),
+    limits: computeForEachResource((resource) => getAmount(quotaUsage, 'limits', resource)),
   }
+}
+
+function getAmount(
+  usage: BillionthsByResource,
+  field: 'requests' | 'limits',
+  resource: ResourceName,
+): number | null {
+  const amount = usage[`${field}.${resource === 'ephemeral' ? 'ephemeral-storage' : resource}`]
+  return amount === undefined ? null : convertBillionthsToNumber(amount)
 }
 
 /** Reads a volume claim or claim template. */

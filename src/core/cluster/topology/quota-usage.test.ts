@@ -22,6 +22,7 @@ describe('quotaShare', () => {
     ['the defaults of the LimitRange', { kind: 'Deployment', spec: { replicas: 2, template } }, 2, 0.5, 2],
     ['a limit as the missing request', pod({ containers: [limited('2')] }), 1, 2, 2],
     ['all containers of a pod', pod({ containers: [limited('2'), {}] }), 1, 2.25, 3],
+    ['fractions exactly', pod({ containers: [limited('100m'), limited('0.2')] }), 1, 0.3, 0.3],
     ['a larger init container instead', pod({ initContainers: [limited('3')], containers: [{}] }), 1, 3, 3],
     [
       'a sidecar on top',
@@ -35,6 +36,15 @@ describe('quotaShare', () => {
   ])('counts %s', (_, object, ...expected) => {
     const share = computeQuotaUsage([object], values, 'a')
     expect(['count/pods', 'requests.cpu', 'limits.cpu'].map((key) => share.get(key) ?? 0)).toEqual(expected)
+  })
+
+  it.each([
+    { bound: 'max', requests: 2, limits: 2 },
+    { bound: 'min', requests: 2, limits: 0 },
+  ])('counts the $bound of a LimitRange that has no default', ({ bound, requests, limits }) => {
+    const policies = { limitRange: { enabled: true, [bound]: { cpu: 2 } } }
+    const usage = computeQuotaUsage([pod({ containers: [{}] })], { policies }, 'a')
+    expect([usage.get('requests.cpu'), usage.get('limits.cpu')]).toEqual([requests, limits])
   })
 
   it('counts the claim for backups, which the chart does not render', () => {

@@ -1,10 +1,20 @@
-import { quantityToNumber } from '../../text/formats/quantity.ts'
-import type { JsonObject, Path } from '../../text/json.ts'
-import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
+import type { JsonObject } from '../../text/json.ts'
+import {
+  type BillionthsByResource,
+  billionthsPerUnit,
+  convertBillionthsToNumber,
+} from '../../text/kubernetes/exact-quantities.ts'
+import {
+  computePodUsage,
+  type LimitRangeAmounts,
+  multiplyResourceUsage,
+  sumResourceUsages,
+} from '../../text/kubernetes/pod-usage.ts'
+import { read } from '../../text/values/tree.ts'
 import { isPolicyRendered, policyEnabledPaths, containerResourceNames } from './resources.ts'
 import { findCorednsSyncedToHost, readAsWorkload, type Workload } from './workloads.ts'
 import { listBackupVolumeClaims } from './host-manifests.ts'
-import { computeEffectivePodAmount } from './pod-peak.ts'
+import { readExactAmounts, readPodResources } from './pod-resources.ts'
 
 // The pods and volume claims of the virtual cluster itself count against the ResourceQuota of its namespace.
 // This file computes how much of the quota they use.
@@ -19,19 +29,9 @@ const kindsWithPods: ReadonlySet<unknown> = new Set([
   'CronJob',
 ])
 
-/** The two fields in the `resources` of a container. */
-type ResourcesField = 'requests' | 'limits'
-
-/** An amount that counts against one key of a quota, such as `requests.cpu`. */
-interface QuotaCharge {
-  readonly quotaKey: string
-  readonly amount: number
-}
-
-const limitRangeDefaultPaths: Readonly<Record<ResourcesField, Path>> = {
-  requests: splitDottedPath('policies.limitRange.defaultRequest'),
-  limits: splitDottedPath('policies.limitRange.default'),
-}
+const containerQuotaKeys = ['requests', 'limits'].flatMap((field) =>
+  containerResourceNames.map((resource) => `${field}.${resource}`),
+)
 
 /** Matches the quota keys that Kubernetes accepts with and without the prefix `count/`. */
 const shortCountKeyPattern =
@@ -60,29 +60,18 @@ export function computeQuotaUsage(
   const anyReleaseName = ''
   const claims = [...renderedClaims, ...listBackupVolumeClaims(values, anyReleaseName)]
 
-  return sumByQuotaKey([
-    ...workloads.flatMap((workload) => listWorkloadCharges(workload, values)),
-    ...claims.flatMap((claim) => listClaimCharges(claim, { claimCount: 1 })),
+  const limitRanges = readChartLimitRanges(values)
+  const totals = sumResourceUsages([
+    ...workloads.map((workload) => computeWorkloadUsage(workload, limitRanges)),
+    ...claims.map(computeClaimUsage),
   ])
+  return new Map(Object.entries(totals).map(([key, amount]) => [key, convertBillionthsToNumber(amount)]))
 }
 
-/**
- * Computes how much of a resource one container counts against a quota. A missing request equals the
- * container's limit. Only if that is missing too do the defaults of the LimitRange apply.
- */
-export function computeContainerQuotaUsage(
-  values: JsonObject,
-  container: JsonObject,
-  field: ResourcesField,
-  resource: string,
-): number {
-  return (
-    readContainerAmount(container, field, resource) ??
-    readContainerAmount(container, 'limits', resource) ??
-    readLimitRangeDefault(values, field, resource) ??
-    readLimitRangeDefault(values, 'limits', resource) ??
-    0
-  )
+/** Computes how much of a key such as `requests.cpu` a container uses that states no resources. */
+export function computeDefaultContainerUsage(values: JsonObject, quotaKey: string): number {
+  const pod = readPodResources({ containers: [{}], initContainers: [] }, readChartLimitRanges(values))
+  return convertBillionthsToNumber(computePodUsage(pod)[quotaKey] ?? 0n)
 }
 
 /** Checks whether Helm creates the object in the namespace of the release. */
@@ -98,48 +87,42 @@ export function normaliseQuotaKey(key: string): string {
   return key
 }
 
-function listWorkloadCharges(workload: Workload, values: JsonObject): readonly QuotaCharge[] {
-  const charges: QuotaCharge[] = [{ quotaKey: 'count/pods', amount: workload.replicas }]
-  for (const claimTemplate of workload.claimTemplates) {
-    charges.push(...listClaimCharges(claimTemplate, { claimCount: workload.replicas }))
-  }
-  for (const field of ['requests', 'limits'] as const) {
-    for (const resource of containerResourceNames) {
-      const amountPerPod = computeEffectivePodAmount(workload, (container) =>
-        computeContainerQuotaUsage(values, container, field, resource),
-      )
-      charges.push({ quotaKey: `${field}.${resource}`, amount: workload.replicas * amountPerPod })
-    }
-  }
-  return charges
+function computeWorkloadUsage(
+  workload: Workload,
+  limitRanges: readonly LimitRangeAmounts[],
+): BillionthsByResource {
+  const podUsage = computePodUsage(readPodResources(workload, limitRanges))
+  const usagePerReplica = sumResourceUsages([
+    { 'count/pods': billionthsPerUnit },
+    ...workload.claimTemplates.map(computeClaimUsage),
+    ...containerQuotaKeys.map((key) => ({ [key]: podUsage[key] ?? 0n })),
+  ])
+  // The API server rejects any other number of replicas.
+  return multiplyResourceUsage(usagePerReplica, Number.isInteger(workload.replicas) ? workload.replicas : 0)
 }
 
 /** A quota can limit the claims of all storage classes, and those of one class. */
-function listClaimCharges(
-  claim: JsonObject,
-  { claimCount }: { readonly claimCount: number },
-): readonly QuotaCharge[] {
-  const bytesPerClaim = quantityToNumber(getAtPath(claim, ['spec', 'resources', 'requests', 'storage'])) ?? 0
+function computeClaimUsage(claim: JsonObject): BillionthsByResource {
+  const { storage = 0n } = readExactAmounts(claim, ['spec', 'resources', 'requests'])
   const classPrefix = `${read.string(claim, ['spec', 'storageClassName'])}.storageclass.storage.k8s.io/`
+  return {
+    'requests.storage': storage,
+    [`${classPrefix}requests.storage`]: storage,
+    'count/persistentvolumeclaims': billionthsPerUnit,
+    [`${classPrefix}persistentvolumeclaims`]: billionthsPerUnit,
+  }
+}
+
+function readChartLimitRanges(values: JsonObject): readonly LimitRangeAmounts[] {
+  if (!isPolicyRendered({ values }, policyEnabledPaths.limitRange)) return []
+  const readField = (field: string) => readExactAmounts(values, ['policies', 'limitRange', field])
+  const bounds = { min: readField('min'), max: readField('max') }
   return [
-    { quotaKey: 'requests.storage', amount: claimCount * bytesPerClaim },
-    { quotaKey: `${classPrefix}requests.storage`, amount: claimCount * bytesPerClaim },
-    { quotaKey: 'count/persistentvolumeclaims', amount: claimCount },
-    { quotaKey: `${classPrefix}persistentvolumeclaims`, amount: claimCount },
+    {
+      type: 'Container',
+      ...bounds,
+      default: readField('default'),
+      defaultRequest: readField('defaultRequest'),
+    },
   ]
-}
-
-function sumByQuotaKey(charges: readonly QuotaCharge[]): ReadonlyMap<string, number> {
-  const totals = new Map<string, number>()
-  for (const { quotaKey, amount } of charges) totals.set(quotaKey, (totals.get(quotaKey) ?? 0) + amount)
-  return totals
-}
-
-function readContainerAmount(container: JsonObject, field: ResourcesField, resource: string): number | null {
-  return quantityToNumber(getAtPath(container, ['resources', field, resource]))
-}
-
-function readLimitRangeDefault(values: JsonObject, field: ResourcesField, resource: string): number | null {
-  if (!isPolicyRendered({ values }, policyEnabledPaths.limitRange)) return null
-  return quantityToNumber(getAtPath(values, [...limitRangeDefaultPaths[field], resource]))
 }

@@ -1,5 +1,5 @@
 import {
-  computeContainerQuotaUsage,
+  computeDefaultContainerUsage,
   isInReleaseNamespace,
   computeQuotaUsage,
   normaliseQuotaKey,
@@ -20,7 +20,7 @@ const quotaPath = splitDottedPath('policies.resourceQuota.quota')
 const countPrefix = 'count/'
 
 /** Matches quota keys such as `limits.cpu` and `requests.memory`. */
-const containerKeyPattern = /^(?<kind>requests|limits)\.(?<resource>cpu|memory|ephemeral-storage)$/
+const containerKeyPattern = /^(?:requests|limits)\.(?:cpu|memory|ephemeral-storage)$/
 /** Matches quota keys such as `gp3.storageclass.storage.k8s.io/requests.storage`. */
 const storageClassKeyPattern =
   /^.+\.storageclass\.storage\.k8s\.io\/(?:requests\.storage|persistentvolumeclaims)$/
@@ -181,10 +181,7 @@ export function countFittingTenantPods(context: RuleContext, key: string): numbe
  */
 function estimateAmountPerPod(values: JsonObject, key: string): number | null {
   if (key === 'count/pods' || key === 'count/services') return 1
-  const { kind, resource = '' } = containerKeyPattern.exec(key)?.groups ?? {}
-  if (kind !== 'requests' && kind !== 'limits') return null
-  const containerWithoutResources = {}
-  return computeContainerQuotaUsage(values, containerWithoutResources, kind, resource)
+  return containerKeyPattern.test(key) ? computeDefaultContainerUsage(values, key) : null
 }
 
 /**

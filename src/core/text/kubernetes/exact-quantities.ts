@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { binarySuffixes, decimalSuffixExponents } from '../../text/formats/quantity.ts'
+import { binarySuffixes, decimalSuffixExponents } from '../formats/quantity.ts'
 
 // Parses Kubernetes quantities, such as `500m` or `4Gi`, into whole numbers of billionths. That lets checks
 // compare 100m with 0.1 without rounding.
@@ -83,7 +83,7 @@ export const convertToThousandths = (billionths: bigint): bigint =>
 
 /** Converts billionths to an ordinary number: 500 million gives 0.5. */
 export const convertBillionthsToNumber = (billionths: bigint): number =>
-  Number(billionths) / Number(billionthsPerUnit)
+  Number(`${billionths}e-${billionthsExponent}`)
 
 export const explainQuantityFormat = (): string => t`use a quantity such as 500m, 2 or 4Gi`
 
