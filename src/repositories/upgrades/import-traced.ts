@@ -7,7 +7,8 @@ import {
   keepHeaderVersionUnlessOutdated,
   type ImportNote,
   type ImportResult,
-  importFileText,
+  importMergedValues,
+  buildFluxPostRendererNote,
   type ValueLocator,
 } from '../../core/exchange/import/index.ts'
 import {
@@ -27,9 +28,6 @@ import { isNewerThanRules, listOfferedChartIds } from '../../core/chart/releases
 
 type FileLookup = (filePath: string) => NamedFile
 
-/** A HelmRelease needs a name. The real one replaces this one after the import. */
-const standInReleaseName = 'found'
-
 /** Matches the patch numbers in a version range: 2 and 5 in `>=0.34.2 <0.35.5`. */
 const patchNumberPattern = /(?<=\d\.\d+\.)\d+/g
 /** This stands for the latest patch release of any minor version. */
@@ -38,16 +36,25 @@ const veryHighPatch = '99'
 /** Matches the first visible character of a line, or its end if it is blank. */
 const contentStartPattern = /\S|$/
 
-/**
- * Wraps the values in a made-up HelmRelease, passes that to the normal importer, and restores the real
- * details in the result.
- */
 export async function importTracedCluster(
   cluster: TracedCluster,
   getFile: FileLookup,
 ): Promise<ImportResult> {
   const { tool, name, namespace, installerObject } = cluster
-  const result = await importFileText(formatAsHelmRelease(cluster), { isKnownToBeVcluster: true })
+  const result = await importMergedValues({
+    // Like a HelmRelease, a traced cluster has its own version and values. The real tool is in `installer`.
+    kind: 'flux',
+    title: name.value,
+    values: toPlainJson(cluster.values),
+    chart: {
+      name: 'vcluster',
+      version: chooseChartVersion(cluster),
+      versionSource: t`the version in ${(cluster.version ?? name).location.file}`,
+    },
+    release: { ...toFieldIfKnown('name', name), ...toFieldIfKnown('namespace', namespace) },
+    installer: { tool, ...installerObject },
+    notes: cluster.postRenderers ? [buildFluxPostRendererNote()] : [],
+  })
   if (!result.ok) return { ...result, line: name.location.line, column: 1 }
   // A downloaded values file states its chart version only in its header comment. That version is dropped if
   // the values need a later chart.
@@ -57,14 +64,7 @@ export async function importTracedCluster(
   return {
     ...importedRelease,
     title: name.value,
-    release: { ...toFieldIfKnown('name', name), ...toFieldIfKnown('namespace', namespace) },
-    installer: { tool, ...installerObject },
     ...(cluster.hasUnknownInputs && { hasUnknownInputs: true }),
-    // These four fields would describe the made-up HelmRelease, and not the user's files.
-    definition: undefined,
-    file: null,
-    valuesOrigin: null,
-    valuesFileText: null,
     hasValuesFromSecret: cluster.hasValuesFromSecret === true,
     valuesFromSecrets: cluster.valuesFromSecrets,
     locateValue: hasOriginalPaths ? createValueLocator(cluster.values, getFile) : () => null,
@@ -72,27 +72,9 @@ export async function importTracedCluster(
   }
 }
 
-/**
- * Returns the JSON text of a HelmRelease with the chart version and values of a cluster. Undefined fields are
- * left out.
- */
-function formatAsHelmRelease(cluster: TracedCluster): string {
-  return JSON.stringify({
-    apiVersion: 'helm.toolkit.fluxcd.io/v2',
-    kind: 'HelmRelease',
-    metadata: { name: standInReleaseName },
-    spec: {
-      chart: { spec: { chart: 'vcluster', version: chooseChartVersion(cluster) } },
-      values: toPlainJson(cluster.values),
-      // The importer only notes that the field `postRenderers` exists, so an empty list is enough.
-      postRenderers: cluster.postRenderers ? [] : undefined,
-    },
-  })
-}
-
-function chooseChartVersion({ version, versionRange }: TracedCluster): string | undefined {
+function chooseChartVersion({ version, versionRange }: TracedCluster): string | null {
   if (version) return version.value
-  if (!versionRange) return undefined
+  if (!versionRange) return null
   return findNewestMinorInRange(versionRange.value) ?? versionRange.value
 }
 

@@ -51,6 +51,7 @@ interface ResolvedValuesFrom extends ReferencedValues {
 const apiVersionPattern = /^helm\.toolkit\.fluxcd\.io\/(?<version>\w+)$/
 const chartSpecPath = ['spec', 'chart', 'spec']
 const inlineValuesPath = ['spec', 'values']
+const postRenderersPath = ['spec', 'postRenderers']
 const chartValuesFileFields = ['valuesFile', 'valuesFiles']
 
 /**
@@ -101,7 +102,7 @@ export function readFluxHelmRelease(
     notes: [
       ...valuesFrom.notes,
       ...listChartValuesFileNotes(helmRelease),
-      ...listPostRendererNotes(helmRelease),
+      ...(getAtPath(helmRelease, postRenderersPath) === undefined ? [] : [buildFluxPostRendererNote()]),
       ...noteStrayValues(helmRelease, valuesFieldsByMap, inlineValuesPath),
     ],
   })
@@ -228,9 +229,8 @@ function listChartValuesFileNotes(helmRelease: JsonObject): readonly ImportNote[
   })
 }
 
-function listPostRendererNotes(helmRelease: JsonObject): readonly ImportNote[] {
-  const postRenderersPath = ['spec', 'postRenderers']
-  if (getAtPath(helmRelease, postRenderersPath) === undefined) return []
-  const message = t`Changes that Flux makes after rendering are not part of the values.`
-  return [createNotIncludedNote(message, postRenderersPath)]
-}
+export const buildFluxPostRendererNote = (): ImportNote =>
+  createNotIncludedNote(
+    t`Changes that Flux makes after rendering are not part of the values.`,
+    postRenderersPath,
+  )

@@ -1,5 +1,6 @@
 import { type KnownSettingsTree, loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { limitMessages, inputLimits } from '../../text/values/limits.ts'
+import { describeExceededValueLimit } from '../../text/values/yaml.ts'
 import { type CleanedPaste, cleanPaste } from '../../text/paste/clean-paste.ts'
 import { memoizeRecent } from '../../text/memoize-recent.ts'
 import { findChartVersionInText } from './chart-version-in-text.ts'
@@ -52,8 +53,34 @@ export async function importText(pastedText: string, options: ImportOptions = {}
   const knownSettings = await loadKnownSettingsTree()
 
   const recognisedText = repairAndRecogniseText(pastedText, knownSettings, options)
-  if (!recognisedText.ok) return recognisedText
+  return recognisedText.ok ? importRelease(recognisedText, knownSettings, options) : recognisedText
+}
 
+/** Imports vCluster values that were merged from several files, and so have no text of their own. */
+export async function importMergedValues(
+  merged: Pick<FoundRelease, 'kind' | 'title' | 'values' | 'chart' | 'release' | 'installer' | 'notes'>,
+): Promise<ImportResult> {
+  // Each file is within the limits, but aliases and merges can take the result beyond them.
+  const exceededLimit = describeExceededValueLimit(merged.values)
+  if (exceededLimit !== null) return createImportFailure('unreadable', exceededLimit)
+  const json = JSON.stringify(merged.values)
+  if (json.length > inputLimits.textCharacters)
+    return createImportFailure('unreadable', limitMessages.textCharacters(json))
+
+  const input = { text: '', textToSave: '', pasteProblems: [], helmYamlProblems: [] }
+  const document = { text: '', linesBefore: 0 }
+  const release: FoundRelease = { ...merged, ok: true, valuesText: null, valuesOrigin: null, document }
+  const result = await importRelease({ ok: true, input, release }, await loadKnownSettingsTree(), {
+    isKnownToBeVcluster: true,
+  })
+  return result.ok ? { ...result, file: null } : result
+}
+
+async function importRelease(
+  recognisedText: RecognisedText,
+  knownSettings: KnownSettingsTree,
+  options: ImportOptions,
+): Promise<ImportResult> {
   const vcluster = extractVcluster(recognisedText.release, knownSettings, options)
   const overrides = await convertToOverrides(vcluster, knownSettings, options)
   if (!overrides.ok) return overrides

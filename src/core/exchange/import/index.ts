@@ -1,6 +1,7 @@
 // The entry point of the import, which reads vCluster values from any supported text. It is loaded on demand.
 
-export { importText } from './import-text.ts'
+export { importMergedValues, importText } from './import-text.ts'
+export { buildFluxPostRendererNote } from './flux.ts'
 export type { LineSpan } from './found-release.ts'
 export { type Installation, findInstallationsInFile } from './installations.ts'
 export { createImportedValuesLocator } from './locate-values.ts'

@@ -120,16 +120,20 @@ export function parseYaml(text: string): YamlResult {
   )
   try {
     const value = constructJson(source)
-    const valueCount = countNestedValues(value, inputLimits.depth)
-    const isTooDeep = valueCount === Infinity
-    if (isTooDeep) return createYamlError(limitMessages.depth())
-    if (valueCount > inputLimits.expandedValues) return createYamlError(limitMessages.expandedValues())
-    return { ok: true, value }
+    const exceededLimit = describeExceededValueLimit(value)
+    return exceededLimit === null ? { ok: true, value } : createYamlError(exceededLimit)
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error
     const { reason, line, column, ...endColumnAndFix } = explainYamlError(error, source)
     return { ...createYamlError(reason, line, column), ...endColumnAndFix }
   }
+}
+
+export function describeExceededValueLimit(value: Json): string | null {
+  const valueCount = countNestedValues(value, inputLimits.depth)
+  const isTooDeep = valueCount === Infinity
+  if (isTooDeep) return limitMessages.depth()
+  return valueCount > inputLimits.expandedValues ? limitMessages.expandedValues() : null
 }
 
 /** @throws YAMLException */
