@@ -452,7 +452,7 @@ const entryPoints = new Set([
   'core/text/requests/fields.ts',
   'core/chart/package/archive.ts',
   'core/chart/package/open-package.ts',
-  'core/exchange/import/chart-version-in-text.ts',
+  'core/exchange/import/versions/chart-version-in-text.ts',
   'core/exchange/import/index.ts',
   'core/cluster/changes/index.ts',
   'core/cluster/host/index.ts',
@@ -476,7 +476,7 @@ const entryPoints = new Set([
   // cycle of chunks.
   'core/checks/team/comments.ts',
   'core/exchange/import/import-text.ts',
-  'core/exchange/import/rewrite.ts',
+  'core/exchange/import/write-back/rewrite.ts',
   'repositories/edit/describe-edits.ts',
   'repositories/edit/file-change.ts',
   'repositories/edit/write-back.ts',

@@ -1,6 +1,6 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import type { ReleaseDefinition } from '../../core/exchange/import/result.ts'
-import { readDocuments } from '../../core/exchange/import/read-documents.ts'
+import { readDocuments } from '../../core/exchange/import/objects/read-documents.ts'
 import type { Path } from '../../core/text/json.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import { type SourceDocument, splitDocuments } from '../../core/text/values/documents.ts'

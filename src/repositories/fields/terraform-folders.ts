@@ -1,6 +1,6 @@
-import { parseHclBody, blankHclBlockComments } from '../../core/exchange/import/hcl.ts'
+import { parseHclBody, blankHclBlockComments } from '../../core/exchange/import/terraform/hcl.ts'
 import { wrapFileAsPseudoObject, listTerraformDefinitions } from '../../core/exchange/import/index.ts'
-import { collectVariablesAndLocals } from '../../core/exchange/import/terraform-defaults.ts'
+import { collectVariablesAndLocals } from '../../core/exchange/import/terraform/terraform-defaults.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'

@@ -1,4 +1,4 @@
-import { type HclBody, parseHclBody } from '../../core/exchange/import/hcl.ts'
+import { type HclBody, parseHclBody } from '../../core/exchange/import/terraform/hcl.ts'
 import type { TerraformDefinition } from '../../core/exchange/import/result.ts'
 import { isObject, type Json, type JsonObject } from '../../core/text/json.ts'
 import { indexTextPositions } from '../../core/text/values/positions.ts'

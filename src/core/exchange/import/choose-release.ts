@@ -7,7 +7,7 @@ import type { FoundRelease } from './found-release.ts'
 import { resolveChartOfArchive, isLoftChartRepository, isVclusterChart } from './vcluster-chart-name.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions } from './result.ts'
 import { findVclusterSubchartValues } from './subchart-values.ts'
-import { detectValuesFormat } from './values-format.ts'
+import { detectValuesFormat } from './versions/values-format.ts'
 
 // An imported text can install several Helm releases, of any chart. This file selects the one to import.
 //

@@ -3,7 +3,7 @@ import { limitMessages, inputLimits } from '../../text/values/limits.ts'
 import { describeExceededValueLimit } from '../../text/values/yaml.ts'
 import { type CleanedPaste, cleanPaste } from '../../text/paste/clean-paste.ts'
 import { memoizeRecent } from '../../text/memoize-recent.ts'
-import { findChartVersionInText } from './chart-version-in-text.ts'
+import { findChartVersionInText } from './versions/chart-version-in-text.ts'
 import {
   type ImportedOverrides,
   reduceReleaseToOverrides,
@@ -12,15 +12,15 @@ import {
 import { extractNestedText } from './embedded-text.ts'
 import type { FoundRelease } from './found-release.ts'
 import { repairYamlForHelm } from './helm-yaml-repair.ts'
-import { readHelmOutput } from './helm-output.ts'
+import { readHelmOutput } from './helm-output/helm-output.ts'
 import { buildImportedRelease, type RepairedInput, type VclusterInText } from './imported-release.ts'
 import { convertLegacyRelease } from './legacy/convert-release.ts'
 import { isLegacyChart } from './legacy/legacy-format.ts'
 import { recogniseRelease } from './recognise.ts'
-import { applyDefaultChartVersion } from './default-chart-version.ts'
+import { applyDefaultChartVersion } from './versions/default-chart-version.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions, type ImportResult } from './result.ts'
-import { explainUnrecognisedText } from './unrecognised.ts'
-import { detectValuesFormat } from './values-format.ts'
+import { explainUnrecognisedText } from './notes/unrecognised.ts'
+import { detectValuesFormat } from './versions/values-format.ts'
 import { type SubchartValues, findVclusterSubchartValues } from './subchart-values.ts'
 import { isNewerThanRules, resolveVersion } from '../../chart/releases/resolve-version.ts'
 

@@ -11,18 +11,18 @@ import {
   listUnsupportedVersionNotes,
   parseExactChartVersion,
   findMissingChartVersion,
-} from './chart-version-in-text.ts'
+} from './versions/chart-version-in-text.ts'
 import type { ImportedOverrides } from './reduce-to-overrides.ts'
 import type { FoundRelease } from './found-release.ts'
 import { repairYamlForSaving } from './helm-yaml-repair.ts'
 import { createImportedValuesLocator, createSpellingLookup } from './locate-values.ts'
-import { listCompatibleMinors } from './minors.ts'
-import { readSecretContents } from './references.ts'
-import { listDuplicateKeyNotes, listSourceNotes } from './source-notes.ts'
-import { listUncertainStoreNotes } from './backing-store-note.ts'
+import { listCompatibleMinors } from './versions/minors.ts'
+import { readSecretContents } from './objects/references.ts'
+import { listDuplicateKeyNotes, listSourceNotes } from './notes/source-notes.ts'
+import { listUncertainStoreNotes } from './notes/backing-store-note.ts'
 import { type ImportedRelease, type ImportNote, type ImportOptions, createCautionNote } from './result.ts'
-import { listUnevaluatedTagNotes } from './template-notes.ts'
-import { listUnknownKeyNotes } from './unknown-key-notes.ts'
+import { listUnevaluatedTagNotes } from './notes/template-notes.ts'
+import { listUnknownKeyNotes } from './notes/unknown-key-notes.ts'
 import type { SubchartValues } from './subchart-values.ts'
 
 // The last step of importing a text. It assembles the result from what the earlier steps found, and collects

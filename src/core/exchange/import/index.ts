@@ -1,17 +1,17 @@
 // The entry point of the import, which reads vCluster values from any supported text. It is loaded on demand.
 
 export { importMergedValues, importText } from './import-text.ts'
-export { buildFluxPostRendererNote } from './flux.ts'
+export { buildFluxPostRendererNote } from './objects/flux.ts'
 export type { LineSpan } from './found-release.ts'
 export { type Installation, findInstallationsInFile } from './installations.ts'
 export { createImportedValuesLocator } from './locate-values.ts'
 export { readTemplatedValues } from './templates.ts'
-export { findModuleCalls, moduleFolderExpressionPattern } from './terraform-calls.ts'
-export { readSoleTfvarsFile, collectVariablesAndLocals } from './terraform-defaults.ts'
-export { maxLoopInstances } from './terraform-each.ts'
-export { listTerraformDefinitions, collectDependencyJsonByName } from './terraform-references.ts'
-export { parseKubernetesObjects } from './read-documents.ts'
-export { wrapFileAsPseudoObject, normalizeFilePath } from './references.ts'
+export { findModuleCalls, moduleFolderExpressionPattern } from './terraform/terraform-calls.ts'
+export { readSoleTfvarsFile, collectVariablesAndLocals } from './terraform/terraform-defaults.ts'
+export { maxLoopInstances } from './terraform/terraform-each.ts'
+export { listTerraformDefinitions, collectDependencyJsonByName } from './terraform/terraform-references.ts'
+export { parseKubernetesObjects } from './objects/read-documents.ts'
+export { wrapFileAsPseudoObject, normalizeFilePath } from './objects/references.ts'
 export { importFileText } from './read-input.ts'
 export { locateValuesAlsoInReferencedFiles, importFilesAsRelease } from './read-files.ts'
 export { inputLimits } from '../../text/values/limits.ts'
@@ -24,11 +24,11 @@ export {
   dropHeaderVersion,
   getVersionKnownOnlyFromHeader,
   canHeaderVersionCauseDowngrade,
-} from './header-version.ts'
-export { findTargetAndCompatibleMinors } from './minors.ts'
-export { migrateSettingsToTargetMinor } from './move-settings.ts'
+} from './versions/header-version.ts'
+export { findTargetAndCompatibleMinors } from './versions/minors.ts'
+export { migrateSettingsToTargetMinor } from './versions/move-settings.ts'
 export { legacyKeyRenames } from './legacy/legacy-format.ts'
-export { updateInstallerFile, type UpdatedInstallerFile } from './rewrite.ts'
+export { updateInstallerFile, type UpdatedInstallerFile } from './write-back/rewrite.ts'
 export {
   createMissingValuesNote,
   type ImportedRelease,
@@ -41,6 +41,6 @@ export {
   type LegacyDistro,
   type ValueLocator,
 } from './result.ts'
-export { createJsonFieldReader } from './object-fields.ts'
-export { writeValuesBackOrExtract } from './write-values-back.ts'
-export type { TextWithNewValues } from './write-values-back.ts'
+export { createJsonFieldReader } from './objects/object-fields.ts'
+export { writeValuesBackOrExtract } from './write-back/write-values-back.ts'
+export type { TextWithNewValues } from './write-back/write-values-back.ts'

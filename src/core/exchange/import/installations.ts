@@ -1,13 +1,13 @@
 import { splitDocuments } from '../../text/values/documents.ts'
 import { inputLimits } from '../../text/values/limits.ts'
 import type { FoundRelease, ReleaseInputs } from './found-release.ts'
-import { readDocuments } from './read-documents.ts'
-import { applyDefaultChartVersion } from './default-chart-version.ts'
+import { readDocuments } from './objects/read-documents.ts'
+import { applyDefaultChartVersion } from './versions/default-chart-version.ts'
 import { type ChartTest, resolveChartOfArchive, isVclusterChart } from './vcluster-chart-name.ts'
-import { findReleasesThatScriptInstalls } from './script.ts'
-import { unrollLoops } from './shell-loops.ts'
-import { readTerraform, type TerraformOptions } from './terraform.ts'
-import { findReleasesInYamlMaps } from './generic-release.ts'
+import { findReleasesThatScriptInstalls } from './shell/script.ts'
+import { unrollLoops } from './shell/shell-loops.ts'
+import { readTerraform, type TerraformOptions } from './terraform/terraform.ts'
+import { findReleasesInYamlMaps } from './release-maps/generic-release.ts'
 
 // Finds the places in a file of a repository that install vCluster, so that their values files can be checked
 // and upgraded.

@@ -2,8 +2,8 @@ import { isObject, type Path } from '../../text/json.ts'
 import { mergeValuesInOrder } from '../../text/values/coalesce.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
 import { isSameJson, getAtPath } from '../../text/values/tree.ts'
-import { keepHeaderVersionUnlessOutdated } from './header-version.ts'
-import { findTargetAndCompatibleMinors } from './minors.ts'
+import { keepHeaderVersionUnlessOutdated } from './versions/header-version.ts'
+import { findTargetAndCompatibleMinors } from './versions/minors.ts'
 import { importFileText } from './read-input.ts'
 import type {
   ImportedRelease,

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
 import { getAtPath } from '../../text/values/tree.ts'
-import { migrateSettingsToTargetMinor } from './move-settings.ts'
+import { migrateSettingsToTargetMinor } from './versions/move-settings.ts'
 import { importFileText } from './read-input.ts'
 import type { ImportedRelease, ImportOptions } from './result.ts'
 

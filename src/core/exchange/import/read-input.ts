@@ -3,7 +3,7 @@ import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
 import { readFileHeader } from '../../text/values/file-header.ts'
 import { parseYaml, readValues } from '../../text/values/yaml.ts'
-import { keepHeaderVersionUnlessOutdated } from './header-version.ts'
+import { keepHeaderVersionUnlessOutdated } from './versions/header-version.ts'
 import { importText } from './import-text.ts'
 import {
   createImportFailure,
@@ -15,8 +15,8 @@ import {
 } from './result.ts'
 import { isNewerThanRules, resolveVersion } from '../../chart/releases/resolve-version.ts'
 import { isChartPackageId } from '../../text/formats/minor.ts'
-import { describeMissingChart } from './chart-version-in-text.ts'
-import { listUnknownKeyNotes } from './unknown-key-notes.ts'
+import { describeMissingChart } from './versions/chart-version-in-text.ts'
+import { listUnknownKeyNotes } from './notes/unknown-key-notes.ts'
 import { loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 
 // Imports the text of a file. It adds the rules for files to `importText`: their encoding, empty files, and

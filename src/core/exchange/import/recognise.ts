@@ -1,8 +1,8 @@
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { splitDocuments } from '../../text/values/documents.ts'
 import { memoizeRecent } from '../../text/memoize-recent.ts'
-import { explainCutExcerpt } from './excerpt.ts'
-import { explainUnreadableGuide, explainOtherLanguage } from './other-language.ts'
+import { explainCutExcerpt } from './objects/excerpt.ts'
+import { explainUnreadableGuide, explainOtherLanguage } from './notes/other-language.ts'
 import { readBase64ConfigText } from './readers/base64-config.ts'
 import { acceptOrRejectEmptyText, readNullOrOnlyComments } from './readers/empty.ts'
 import { readInstallInstructions, readInstructionsResemblingValues } from './readers/installers.ts'
@@ -16,7 +16,7 @@ import {
   readPlainValuesRelease,
 } from './readers/yaml-documents.ts'
 import type { ImportFailure, ImportOptions } from './result.ts'
-import { explainCommonPasteMistake, explainUnrecognisedText } from './unrecognised.ts'
+import { explainCommonPasteMistake, explainUnrecognisedText } from './notes/unrecognised.ts'
 
 // Detects the format of a text by trying each reader in turn, and returns the vCluster release in it.
 

@@ -5,7 +5,7 @@ import { setOwnProperty, isObject, type Json, type JsonObject } from '../../text
 import { minimiseOverrides } from '../../text/values/coalesce.ts'
 import { diffValues, getAtPath } from '../../text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
-import { listCompatibleMinors, findBestMatchingChart } from './minors.ts'
+import { listCompatibleMinors, findBestMatchingChart } from './versions/minors.ts'
 import {
   type ImportedRelease,
   type ImportNote,

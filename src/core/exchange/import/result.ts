@@ -7,7 +7,7 @@ import type { ScalarSpellingFinder } from '../../text/values/scalar-spelling.ts'
 import { createYamlError } from '../../text/values/yaml.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import type { TextOrigin } from './embedded-text.ts'
-import type { HclBody } from './hcl.ts'
+import type { HclBody } from './terraform/hcl.ts'
 
 // The types that the import takes and returns, and the constructors of its failures and notes. The import
 // reads the values of a virtual cluster from a text, such as a values file, a HelmRelease or a shell script.

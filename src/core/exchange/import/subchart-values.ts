@@ -2,7 +2,7 @@ import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { isLegacySettingPath } from './legacy/legacy-format.ts'
 import { isVclusterChart } from './vcluster-chart-name.ts'
-import { detectValuesFormat } from './values-format.ts'
+import { detectValuesFormat } from './versions/values-format.ts'
 
 // A wrapper chart has vCluster as a dependency (a subchart), and keeps vCluster's values below a key such as
 // `vcluster`. This file finds those values.

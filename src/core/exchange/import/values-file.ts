@@ -5,11 +5,11 @@ import type { JsonObject } from '../../text/json.ts'
 import { mergeValuesInOrder } from '../../text/values/coalesce.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import type { FoundRelease } from './found-release.ts'
-import type { ObjectInDocument } from './read-documents.ts'
+import type { ObjectInDocument } from './objects/read-documents.ts'
 import type { TextOrigin } from './embedded-text.ts'
 import { findVclusterSubchartValues } from './subchart-values.ts'
 import { type ImportNote, createCautionNote } from './result.ts'
-import { detectValuesFormat } from './values-format.ts'
+import { detectValuesFormat } from './versions/values-format.ts'
 
 // Builds the import's result for a plain values file, which has no name, namespace or chart version.
 

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { readArgoReleaseName } from '../../../core/exchange/import/argo-helm-call.ts'
+import { readArgoReleaseName } from '../../../core/exchange/import/objects/argo-helm-call.ts'
 import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
 import { buildFolder } from '../build-folder.ts'
 import {

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { readArgoParameters } from '../../../core/exchange/import/argo-helm-call.ts'
+import { readArgoParameters } from '../../../core/exchange/import/objects/argo-helm-call.ts'
 import { parseSetOption } from '../../../core/exchange/import/helm-set.ts'
 import { isEncryptedText } from '../encrypted.ts'
 import type { TracedCluster, UnreadableValuesSource } from '../traced-cluster.ts'

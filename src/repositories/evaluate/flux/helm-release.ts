@@ -3,7 +3,7 @@ import {
   readFluxChart,
   readFluxReleaseSettings,
   readFluxObjectReference,
-} from '../../../core/exchange/import/flux-helm-call.ts'
+} from '../../../core/exchange/import/objects/flux-helm-call.ts'
 import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
 import { evaluateRepositoryChart } from '../argo/evaluate-chart.ts'
 import { NotEvaluatedError, EvaluatorLimitationError } from '../argo/not-evaluated.ts'

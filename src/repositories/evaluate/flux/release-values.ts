@@ -4,7 +4,7 @@ import {
   buildTargetPathOption,
   orderFluxValuesReferences,
   type ValuesReference,
-} from '../../../core/exchange/import/flux-helm-call.ts'
+} from '../../../core/exchange/import/objects/flux-helm-call.ts'
 import type { Json } from '../../../core/text/json.ts'
 import { hasUnreadableTextPlaceholder, replaceEncryptedValues } from '../encrypted.ts'
 import type { TracedCluster, UnreadableValuesSource } from '../traced-cluster.ts'

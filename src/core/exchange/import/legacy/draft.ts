@@ -5,7 +5,7 @@ import { compareMinors } from '../../../text/formats/minor.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../../text/json.ts'
 import { computeEffectiveValues } from '../../../text/values/coalesce.ts'
 import { isSameJson, getAtPath, setAtPath } from '../../../text/values/tree.ts'
-import { existsInMinor, findKnownSettingNode } from '../minors.ts'
+import { existsInMinor, findKnownSettingNode } from '../versions/minors.ts'
 import { createCautionNote, type ImportNote, type LegacyDistro } from '../result.ts'
 import { coerceToChartTypes } from './value-types.ts'
 

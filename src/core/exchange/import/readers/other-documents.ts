@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import type { SourceDocument } from '../../../text/values/documents.ts'
 import type { FoundRelease } from '../found-release.ts'
-import { describeDocument } from '../read-documents.ts'
+import { describeDocument } from '../objects/read-documents.ts'
 import { type ImportFailure, createNotIncludedNote } from '../result.ts'
 import { isVclusterChart } from '../vcluster-chart-name.ts'
 import type { ReaderInput } from './reader.ts'

@@ -1,4 +1,4 @@
-import { readTerraform } from '../terraform.ts'
+import { readTerraform } from '../terraform/terraform.ts'
 import { type ImportReader, normalizeLineEndings } from './reader.ts'
 import { chooseRelease } from '../choose-release.ts'
 

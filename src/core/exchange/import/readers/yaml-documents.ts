@@ -1,7 +1,7 @@
 import { limitMessages, inputLimits } from '../../../text/values/limits.ts'
 import { readValues, getYamlErrorReason } from '../../../text/values/yaml.ts'
 import { createImportFailure, type ImportFailure } from '../result.ts'
-import { isChartFile } from '../unrecognised.ts'
+import { isChartFile } from '../notes/unrecognised.ts'
 import { mergeMapsIntoRelease } from '../values-file.ts'
 import { addReportOnOtherDocuments } from './other-documents.ts'
 import type { ImportReader, ReaderInput } from './reader.ts'
