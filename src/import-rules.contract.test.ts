@@ -292,8 +292,8 @@ const layers: readonly {
     why: 'failures are simulated from a config and manifests that the caller renders',
   },
   {
-    folder: 'repositories/evaluate',
-    may: ['core', 'core/exchange/import', 'core/chart/package'],
+    folder: 'repositories/trace',
+    may: ['core', 'core/exchange/import', 'core/exchange/share', 'core/chart/catalog', 'core/chart/package'],
     packages: [],
     why: 'it evaluates files as the GitOps tools do, and checks nothing',
   },
@@ -301,7 +301,7 @@ const layers: readonly {
     folder: 'repositories/fields',
     may: [
       'repositories',
-      'repositories/evaluate',
+      'repositories/trace',
       'core',
       'core/exchange/import',
       'core/exchange/installers',
@@ -315,7 +315,7 @@ const layers: readonly {
     may: [
       'core/chart/releases',
       'repositories/fields',
-      'repositories/evaluate',
+      'repositories/trace',
       'core',
       'core/exchange/installers/shared',
       'core/cluster/host',
@@ -480,15 +480,15 @@ const entryPoints = new Set([
   'repositories/edit/describe-edits.ts',
   'repositories/edit/file-change.ts',
   'repositories/edit/write-back.ts',
-  'repositories/fields/check-running.ts',
+  'repositories/edit/check-running.ts',
   'repositories/fields/installer-report.ts',
-  'repositories/upgrades/diff-hunks.ts',
-  'repositories/upgrades/markdown.ts',
-  'repositories/upgrades/read-entries.ts',
-  'repositories/upgrades/step-file.ts',
-  'repositories/upgrades/assess-clusters.ts',
-  'repositories/upgrades/unzip.ts',
-  'repositories/upgrades/upgrade-targets.ts',
+  'repositories/edit/report/diff-hunks.ts',
+  'repositories/edit/report/markdown.ts',
+  'repositories/trace/files/read-entries.ts',
+  'repositories/edit/step-file.ts',
+  'repositories/assess/assess-clusters.ts',
+  'repositories/trace/files/unzip.ts',
+  'repositories/assess/upgrade-targets.ts',
 ])
 
 const isCore = (file: string): boolean => file.startsWith('core/')

@@ -1,18 +1,18 @@
 // Entry point for repositories, and for the upgrades of the virtual clusters in them; loaded on demand.
-export { type Blocker, type NextUpgrade } from './upgrades/next-step.ts'
-export { type ValuesSource, listValuesSources, listSourceFiles } from './upgrades/values-sources.ts'
-export { importIfAboutVcluster, type NamedFile } from './upgrades/identify.ts'
-export { type AssessedCluster, type ClustersAssessment, assessClusters } from './upgrades/assess-clusters.ts'
-export type { ImportProblem } from './upgrades/import-problems.ts'
-export { listClusterFiles, type ImportedCluster } from './upgrades/imported-cluster.ts'
-export { importClustersInBatches } from './upgrades/import-clusters.ts'
-export { countFileOutcomes, type FileOutcome } from './upgrades/file-outcomes.ts'
+export { type Blocker, type NextUpgrade } from './assess/next-step.ts'
+export { type ValuesSource, listValuesSources, listSourceFiles } from './import/values-sources.ts'
+export { importIfAboutVcluster, type NamedFile } from './trace/files/identify.ts'
+export { type AssessedCluster, type ClustersAssessment, assessClusters } from './assess/assess-clusters.ts'
+export type { ImportProblem } from './import/import-problems.ts'
+export { listClusterFiles, type ImportedCluster } from './import/imported-cluster.ts'
+export { importClustersInBatches } from './import/import-clusters.ts'
+export { countFileOutcomes, type FileOutcome } from './import/file-outcomes.ts'
 export {
   type ClusterDifference,
   compareRepositories,
   type RepositoryDifference,
-} from './upgrades/compare-repositories.ts'
-export type { RepositoryVersion } from './upgrades/repository-snapshot.ts'
+} from './compare/compare-repositories.ts'
+export type { RepositoryVersion } from './compare/repository-snapshot.ts'
 export {
   type ReleaseIdentity,
   type IdentityChange,
@@ -21,7 +21,7 @@ export {
   identityTitles,
   isLiveClusterOutput,
   describeReplacement,
-} from './upgrades/identity.ts'
+} from './import/identity.ts'
 export { hasExternalPlaceholder } from '../core/text/values/placeholders.ts'
 export { addsSecretToCommittableFile } from './edit/committable-secrets.ts'
 export { listManualInstructions } from './edit/describe-edits.ts'
@@ -31,16 +31,16 @@ export {
   compareWithRunningClusters,
   releaseSecretsCommand,
   describeRunningState,
-} from './upgrades/compare-running.ts'
-export { createUpgradedFile, type UpgradedFile } from './upgrades/step-file.ts'
+} from './assess/compare-running.ts'
+export { createUpgradedFile, type UpgradedFile } from './edit/step-file.ts'
 export {
   isInIgnoredFolder,
   type FolderEntry,
   isRelevantFileName,
   readRelevantEntries,
-} from './upgrades/read-entries.ts'
-export type { UnreadReason } from './upgrades/unread.ts'
-export { isZip, unzip } from './upgrades/unzip.ts'
+} from './trace/files/read-entries.ts'
+export type { UnreadReason } from './trace/files/unread.ts'
+export { isZip, unzip } from './trace/files/unzip.ts'
 export { describeVersionSupport } from '../core/checks/rules/distro/support.ts'
 export {
   formatFileCounts,
@@ -48,14 +48,14 @@ export {
   describeUncertainInstallation,
   formatNextStep,
   formatSupportStatus,
-} from './upgrades/table-texts.ts'
+} from './assess/table-texts.ts'
 export {
   type ChangedFile,
   formatMarkdownListItem,
   formatPullRequestComment,
   truncateToCommentLimit,
-} from './upgrades/markdown.ts'
-export type { Hunk } from './upgrades/diff-hunks.ts'
+} from './edit/report/markdown.ts'
+export type { Hunk } from './edit/report/diff-hunks.ts'
 export {
   computeFilesForReadyUpgrades,
   computeFilesForNextUpgrade,
@@ -63,16 +63,16 @@ export {
   isUpgradable,
   type UpgradableCluster,
   groupBySharedVersion,
-} from './upgrades/cluster-change.ts'
+} from './edit/cluster-change.ts'
 export {
   formatGroupNote,
   getIncompleteValuesWarning,
   type PlannedChange,
   formatPlannedChangeTitle,
-} from './upgrades/describe-change.ts'
-export * from './evaluate/index.ts'
+} from './edit/report/describe-change.ts'
+export * from './trace/index.ts'
 
-export { mapNamespacesToPrunability } from './upgrades/pruning.ts'
+export { mapNamespacesToPrunability } from './fields/pruning.ts'
 export { compareInstallers } from './fields/compare-installers.ts'
 export type { InstallerInput } from './fields/installer-comparison.ts'
 export { mergePreservedValues } from './fields/compare-installers.ts'
@@ -89,4 +89,4 @@ export {
   isHarmful,
   listInstallerFieldEffects,
 } from './fields/installer-report.ts'
-export type { UnknownReason } from './upgrades/compare-cluster.ts'
+export type { UnknownReason } from './compare/compare-cluster.ts'

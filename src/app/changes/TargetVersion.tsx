@@ -22,7 +22,7 @@ import {
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
 import { listOfferedChartIds, resolveVersion } from '../../core/chart/releases/resolve-version.ts'
-import { findLaterListedPatch } from '../../repositories/upgrades/upgrade-targets.ts'
+import { findLaterListedPatch } from '../../repositories/assess/upgrade-targets.ts'
 
 // The row in which the user selects the vCluster version to upgrade to. It also says which one is
 // recommended.

@@ -76,7 +76,7 @@ export async function buildPullRequestText(
   userFileChange: FileChangePlan | null,
 ): Promise<string> {
   const { formatPullRequestComment, hideValuesFromSecrets } =
-    await import('../../repositories/upgrades/markdown.ts')
+    await import('../../repositories/edit/report/markdown.ts')
   const { releaseNames, files } = userFileChange
     ? describeUserFiles(userFileChange)
     : await describeGeneratedFile(analysis)
@@ -131,7 +131,7 @@ async function describeGeneratedFile({
 /** Returns the text of the values file for one version of the release. */
 async function buildValuesFile({ catalog, overrides }: RenderedRelease): Promise<string> {
   const { config } = getWizardState()
-  const { createUpgradedFile } = await import('../../repositories/upgrades/step-file.ts')
+  const { createUpgradedFile } = await import('../../repositories/edit/step-file.ts')
   // If vCluster is a subchart of a wrapper chart, this is the key below which its values go, such as
   // `vcluster`.
   const wrapperChartKey = config.cluster.previous?.installer?.wrapper

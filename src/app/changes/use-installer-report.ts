@@ -42,6 +42,6 @@ export async function buildCurrentInstallerReport(
 ): Promise<InstallerReport | null> {
   const { config, view } = getWizardState()
   if (!view.runningChanges || !canOfferFilePatch(config, files)) return null
-  const { checkRunningInstaller } = await import('../../repositories/fields/check-running.ts')
+  const { checkRunningInstaller } = await import('../../repositories/edit/check-running.ts')
   return checkRunningInstaller(files, config, view.runningChanges)
 }

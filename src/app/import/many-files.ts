@@ -201,8 +201,8 @@ async function startImportRun(): Promise<ImportRun> {
 
 async function loadReaders() {
   return {
-    ...(await import('../../repositories/upgrades/read-entries.ts')),
-    ...(await import('../../repositories/upgrades/unzip.ts')),
+    ...(await import('../../repositories/trace/files/read-entries.ts')),
+    ...(await import('../../repositories/trace/files/unzip.ts')),
   }
 }
 

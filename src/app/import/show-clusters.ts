@@ -9,7 +9,7 @@ import { loadChartList } from '../base/loading/site-charts.ts'
 export async function showClusters(folderOrZipName: string, files: readonly NamedFile[]): Promise<void> {
   useClusters.setState({ ...noClusters, folderOrZipName, files })
   navigate('clusters')
-  const { assessClusters } = await import('../../repositories/upgrades/assess-clusters.ts')
+  const { assessClusters } = await import('../../repositories/assess/assess-clusters.ts')
   await loadChartList()
   const areFilesStillOpen = (): boolean => useClusters.getState().files === files
   await assessClusters(files, {

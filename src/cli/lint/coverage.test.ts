@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { app, appSet, fluxKustomization } from '../../repositories/evaluate/find-clusters.fixture.ts'
+import { app, appSet, fluxKustomization } from '../../repositories/trace/find-clusters.fixture.ts'
 import { tryRun } from '../try-run.fixture.ts'
 
 type Files = Readonly<Record<string, string>>

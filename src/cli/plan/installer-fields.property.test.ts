@@ -13,7 +13,7 @@ import {
   setAtPath,
 } from '../../core/index.ts'
 import { isObject } from '../../core/text/json.ts'
-import { traceJson } from '../../repositories/evaluate/traced.ts'
+import { traceJson } from '../../repositories/trace/traced.ts'
 import { argoFieldRoles } from '../../repositories/fields/tables/argo-cd.ts'
 import type { FieldRole, FieldRoleSpec, FieldTable } from '../../repositories/fields/tables/field-table.ts'
 import { fluxFieldRolesByKind } from '../../repositories/fields/tables/flux.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { fluxKustomization } from '../../repositories/evaluate/find-clusters.fixture.ts'
+import { fluxKustomization } from '../../repositories/trace/find-clusters.fixture.ts'
 import { tryRun } from '../try-run.fixture.ts'
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
 

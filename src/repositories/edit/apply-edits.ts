@@ -9,8 +9,8 @@ import {
   toSetOrUnsetEdit,
 } from '../../core/index.ts'
 import { read } from '../../core/text/values/tree.ts'
-import { listYamlBlocks, replaceBlocks } from '../evaluate/yaml-blocks.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
+import { listYamlBlocks, replaceBlocks } from '../trace/yaml-blocks.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
 import type { LineEdit } from './line-edits.ts'
 import { jsonPatchHeader, readBlockAsJson, type ValuesPlace } from './values-places.ts'
 

@@ -7,7 +7,7 @@ import {
 } from '../../core/index.ts'
 import { PathSet } from '../../core/text/values/path-set.ts'
 import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
-import { listClusterFiles, type TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
+import { listClusterFiles, type TracedClusterWithFiles } from '../import/imported-cluster.ts'
 import type { FileEdit } from './apply-edits.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import type { FileSharing } from './file-sharing.ts'

@@ -1,6 +1,6 @@
 import { addsSecret } from '../../core/cluster/secrets/index.ts'
 import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
-import type { ChangedFile } from '../upgrades/markdown.ts'
+import type { ChangedFile } from './report/markdown.ts'
 
 /**
  * Checks whether an edit adds one of `secrets` to a file that may be committed. Every edit of the user's

@@ -1,7 +1,7 @@
 import type { UpgradePatch } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
-import type { ChangedFile } from '../upgrades/markdown.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
+import type { ChangedFile } from './report/markdown.ts'
 import { formatGitPatch } from './describe-edits.ts'
 import { listChartsWithOutdatedLock } from './locked-charts.ts'
 

@@ -6,7 +6,7 @@ import {
   type PathChange,
   setHeaderVersion,
 } from '../../core/index.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
 import { applyFileEdits, type FileEdit } from './apply-edits.ts'
 import {
   chooseEditForChange,

@@ -1,5 +1,5 @@
 import type { JsonObject, PathChange } from '../../core/index.ts'
-import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
+import type { ImportedCluster } from '../import/imported-cluster.ts'
 
 /** The changes that must be written to the files for one virtual cluster. */
 export interface ClusterEditTask {

@@ -6,7 +6,7 @@ import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
 import { derive } from '../../core/derive.ts'
 import { applyPatch, defaultConfig, emptyStartingPoint, type Config } from '../../core/index.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
 import { planFileChange } from './file-change.ts'
 import { listClustersInFiles } from './write-back.ts'
 /**

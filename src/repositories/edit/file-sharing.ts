@@ -1,6 +1,6 @@
 import { isSameJson, groupItems, type Path, type PathChange } from '../../core/index.ts'
-import { getTracedValue } from '../evaluate/traced.ts'
-import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
+import { getTracedValue } from '../trace/traced.ts'
+import type { ImportedCluster, TracedClusterWithFiles } from '../import/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { findVersionLine } from './line-edits.ts'
 import { findPlaceOfSetting, formatPlaceKey, listWritablePlaces, type ValuesPlace } from './values-places.ts'

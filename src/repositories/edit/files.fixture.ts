@@ -1,4 +1,4 @@
-import type { NamedFile } from '../upgrades/identify.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
 
 export type Texts = Readonly<Record<string, string>>
 

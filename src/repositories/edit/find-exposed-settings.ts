@@ -1,12 +1,12 @@
 import { findPrivateTextsNewToFile, listSecrets } from '../../core/cluster/secrets/index.ts'
 import { isObject, type Json, type Path, type PathChange, setAtPath } from '../../core/index.ts'
-import { getTracedValue } from '../evaluate/traced.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
+import { getTracedValue } from '../trace/traced.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
 import {
   type ImportedCluster,
   listClusterFiles,
   type TracedClusterWithFiles,
-} from '../upgrades/imported-cluster.ts'
+} from '../import/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { addsSecretToCommittableFile } from './committable-secrets.ts'
 

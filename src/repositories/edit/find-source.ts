@@ -11,8 +11,8 @@ import {
 } from '../../core/index.ts'
 import { getDefaultInstallerFileName } from '../../core/operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
-import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
+import type { ImportedCluster } from '../import/imported-cluster.ts'
 import { listClustersInFiles } from './write-back.ts'
 import { toMinor } from '../../core/text/formats/minor.ts'
 

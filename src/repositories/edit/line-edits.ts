@@ -1,8 +1,8 @@
 import { type Json, memoizePerObject, type PathChange } from '../../core/index.ts'
-import type { TracedCluster } from '../evaluate/traced-cluster.ts'
-import { type FileLine, getTracedValue } from '../evaluate/traced.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
-import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
+import type { TracedCluster } from '../trace/traced-cluster.ts'
+import { type FileLine, getTracedValue } from '../trace/traced.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
+import type { TracedClusterWithFiles } from '../import/imported-cluster.ts'
 import { isWritableFile } from './values-places.ts'
 
 // Edits a file of a repository by replacing one word in a line, such as the chart version or the value of a

@@ -1,6 +1,6 @@
 import type { LockedChart } from '../../core/operate/plan/plan.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
 
 /**
  * Matches the name of the file with a chart's dependencies. Charts for Helm 2 have them in requirements.yaml.

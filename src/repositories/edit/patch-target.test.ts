@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { applyPatch, setAtPath } from '../../core/index.ts'
-import { hideValuesFromSecrets } from '../upgrades/markdown.ts'
+import { hideValuesFromSecrets } from './report/markdown.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
 import { filesOf, release, type Texts } from './files.fixture.ts'
 import { findFilesToEdit } from './find-source.ts'

@@ -9,9 +9,9 @@ import {
   toSetOrUnsetEdit,
   type Release,
 } from '../../core/index.ts'
-import { listClusterFilePaths } from '../evaluate/traced-cluster.ts'
-import { getTracedValue } from '../evaluate/traced.ts'
-import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
+import { listClusterFilePaths } from '../trace/traced-cluster.ts'
+import { getTracedValue } from '../trace/traced.ts'
+import type { ImportedCluster } from '../import/imported-cluster.ts'
 
 // Applies a change of one virtual cluster to its relatives: the other virtual clusters of the same installer
 // that share a file with it, such as the overlays of one Kustomize base.

@@ -2,7 +2,7 @@ import { findPrivateTexts, listSecrets } from '../../core/cluster/secrets/index.
 import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
 import { getAtPath, isSameJson, type Json, type Path, type PathChange, setAtPath } from '../../core/index.ts'
 import { getBaseName } from '../../core/text/basics.ts'
-import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
+import type { TracedClusterWithFiles } from '../import/imported-cluster.ts'
 import type { FileSharing } from './file-sharing.ts'
 import {
   readBlockAsJson,

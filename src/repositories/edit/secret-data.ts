@@ -5,8 +5,8 @@ import type { YamlNode } from '../../core/text/values/nodes.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
 import { parseYamlRoots } from '../../core/text/values/read-nodes.ts'
 import { read } from '../../core/text/values/tree.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
-import type { ChangedFile } from '../upgrades/markdown.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
+import type { ChangedFile } from './report/markdown.ts'
 import { findUniqueHunks } from './describe-edits.ts'
 
 // A patch gets passed around, and repeats the lines near each change. With placeholders in those lines, it

@@ -1,5 +1,5 @@
-import type { NamedFile } from '../upgrades/identify.ts'
-import type { ChangedFile } from '../upgrades/markdown.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
+import type { ChangedFile } from './report/markdown.ts'
 import { listManualInstructions, restoreByteOrderMark } from './describe-edits.ts'
 import { type ClusterUpgradePlan, listDesiredStates } from './desired-states.ts'
 import { suggestFilesForSettings } from './draft-edits.ts'

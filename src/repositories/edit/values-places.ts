@@ -7,16 +7,16 @@ import {
   readValues,
 } from '../../core/index.ts'
 import { read } from '../../core/text/values/tree.ts'
-import { getTracedValue, type TracedValue } from '../evaluate/traced.ts'
+import { getTracedValue, type TracedValue } from '../trace/traced.ts'
 import {
   type UnparsedYamlBlock,
   listYamlBlocks,
   findBlockOfKey,
   listEntriesOnLine,
   type YamlBlock,
-} from '../evaluate/yaml-blocks.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
-import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
+} from '../trace/yaml-blocks.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
+import type { TracedClusterWithFiles } from '../import/imported-cluster.ts'
 
 // Finds the places in the user's files from which a virtual cluster takes its values, and those to which new
 // values can be written.

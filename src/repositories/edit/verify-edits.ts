@@ -1,6 +1,6 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { computeEffectiveValues, isSameJson, type JsonObject } from '../../core/index.ts'
-import { type ImportedCluster, listClusterFiles } from '../upgrades/imported-cluster.ts'
+import { type ImportedCluster, listClusterFiles } from '../import/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { listUneditedClustersWithoutInstaller } from './file-sharing.ts'
 import { toMinor } from '../../core/text/formats/minor.ts'

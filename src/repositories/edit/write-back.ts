@@ -10,10 +10,10 @@ import {
   memoizePerObject,
   toSetOrUnsetEdit,
 } from '../../core/index.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
-import type { ChangedFile } from '../upgrades/markdown.ts'
-import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
-import { importClustersInBatches } from '../upgrades/import-clusters.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
+import type { ChangedFile } from './report/markdown.ts'
+import type { ImportedCluster } from '../import/imported-cluster.ts'
+import { importClustersInBatches } from '../import/import-clusters.ts'
 import {
   type SuggestedSettingFile,
   draftEdits,

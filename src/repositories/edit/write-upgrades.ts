@@ -1,7 +1,7 @@
 import type { UpgradePatch, Plan, PlanInput } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
-import type { ChangedFile } from '../upgrades/markdown.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
+import type { ChangedFile } from './report/markdown.ts'
 import { describeOtherChangedReleases } from './describe-edits.ts'
 import type { ClusterUpgradePlan } from './desired-states.ts'
 import {
@@ -13,7 +13,7 @@ import {
   type PatchWithUsage,
 } from './downloadable-patch.ts'
 import type { ClusterSource } from './find-source.ts'
-import { mergeOrderedLists } from './merge-steps.ts'
+import { mergeOrderedLists } from './steps/merge-steps.ts'
 import { wouldPatchShowSecretData } from './secret-data.ts'
 import {
   canBecomePatch,

@@ -1,6 +1,6 @@
 import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
 import type { Path } from '../../core/text/json.ts'
-import { getTracedItems, getTracedMap, getStringOrEmpty, type TracedMap } from '../evaluate/traced.ts'
+import { getTracedItems, getTracedMap, getStringOrEmpty, type TracedMap } from '../trace/traced.ts'
 import type { InstallerObject } from './installer-object.ts'
 import { argoFieldRoles } from './tables/argo-cd.ts'
 

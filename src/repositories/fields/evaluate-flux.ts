@@ -2,7 +2,7 @@ import { t } from '../../i18n/index.ts'
 import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
 import { getBaseName } from '../../core/text/basics.ts'
 import type { Path } from '../../core/text/json.ts'
-import { isTracedTrue, getStringOrEmpty } from '../evaluate/traced.ts'
+import { isTracedTrue, getStringOrEmpty } from '../trace/traced.ts'
 import {
   describePreservedSettings,
   type FluxField,

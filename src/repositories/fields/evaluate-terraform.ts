@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { setArgumentNames } from '../../core/exchange/import/terraform/terraform-set.ts'
-import { getStringOrEmpty, walkTracedLeaves } from '../evaluate/traced.ts'
+import { getStringOrEmpty, walkTracedLeaves } from '../trace/traced.ts'
 import {
   describePreservedSettings,
   readHelmReleaseField,

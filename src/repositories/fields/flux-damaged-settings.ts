@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../core/text/json.ts'
-import { expandFluxVariables } from '../evaluate/flux/expand-variables.ts'
-import { getStringOrEmpty, traceJson, walkTracedLeaves } from '../evaluate/traced.ts'
+import { expandFluxVariables } from '../trace/flux/expand-variables.ts'
+import { getStringOrEmpty, traceJson, walkTracedLeaves } from '../trace/traced.ts'
 
 // A Flux Kustomization with `postBuild` replaces each `${name}` in the values of a HelmRelease. A variable
 // without a value becomes empty. That can "damage" a setting: in a shell script, `cd ${HOME}` becomes `cd `.

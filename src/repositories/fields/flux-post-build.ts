@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { getTracedValue } from '../evaluate/traced.ts'
+import { getTracedValue } from '../trace/traced.ts'
 import { listDamagedPaths } from './flux-damaged-settings.ts'
 import {
   describeConcernedSettings,

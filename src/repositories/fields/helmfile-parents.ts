@@ -1,6 +1,6 @@
 import { getFolderPath } from '../../core/text/basics.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
-import { toNormalizedPath } from '../evaluate/repository.ts'
+import { toNormalizedPath } from '../trace/repository.ts'
 import {
   createTracedMap,
   createTracedMapFromFields,
@@ -10,7 +10,7 @@ import {
   mergeTraced,
   type TracedMap,
   type TracedValue,
-} from '../evaluate/traced.ts'
+} from '../trace/traced.ts'
 import { createStateValueAppender, type HelmfileReader } from './helmfile-state-values.ts'
 import type { InstallerObject } from './installer-object.ts'
 import { helmfileFieldRoles } from './tables/helmfile.ts'

@@ -1,7 +1,7 @@
 import { applyHelmfileInheritance } from '../../core/exchange/import/release-maps/helmfile.ts'
 import type { Json, Path } from '../../core/text/json.ts'
 import { isSameJson } from '../../core/text/values/tree.ts'
-import { toNormalizedPath } from '../evaluate/repository.ts'
+import { toNormalizedPath } from '../trace/repository.ts'
 import {
   getTracedValue,
   getTracedMap,
@@ -15,7 +15,7 @@ import {
   type TracedValue,
   createTracedMap,
   traceJson,
-} from '../evaluate/traced.ts'
+} from '../trace/traced.ts'
 import { createStateValueAppender, type HelmfileReader } from './helmfile-state-values.ts'
 import type { InstallerObject } from './installer-object.ts'
 import { helmfileFieldRoles } from './tables/helmfile.ts'

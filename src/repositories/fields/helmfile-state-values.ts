@@ -1,6 +1,6 @@
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
-import { memoize } from '../evaluate/memoize.ts'
+import { memoize } from '../trace/memoize.ts'
 import {
   getStringOrEmpty,
   getTracedItems,
@@ -10,7 +10,7 @@ import {
   type TracedMap,
   type TracedValue,
   walkTracedLeaves,
-} from '../evaluate/traced.ts'
+} from '../trace/traced.ts'
 import { serialiseValue } from './installer-object.ts'
 
 // The templates and `condition` fields of a Helmfile read its state values: the `values` and `secrets` of the

@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../core/text/json.ts'
-import type { RemovalOutcome } from '../upgrades/pruning.ts'
+import type { RemovalOutcome } from './pruning.ts'
 import type { InstallerWithObjects, InstallerObject } from './installer-object.ts'
 
 // Types for comparing how a release is installed before and after a change. The "installer" is the set of

@@ -1,6 +1,6 @@
 import type { Path } from '../../core/text/json.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
-import type { FileLine, TracedValue, TracedMap } from '../evaluate/traced.ts'
+import type { FileLine, TracedValue, TracedMap } from '../trace/traced.ts'
 import type { FieldRole, FieldTable } from './tables/field-table.ts'
 import { type FieldNode, type LeafField, walkLeaves } from './walk-fields.ts'
 

@@ -3,7 +3,7 @@ import type { ChangeEffect } from '../../core/cluster/changes/index.ts'
 import { createEffect, summariseEffect } from '../../core/cluster/changes/effect.ts'
 import type { EffectId } from '../../core/cluster/changes/effect-kinds.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
-import type { FileLine } from '../evaluate/traced.ts'
+import type { FileLine } from '../trace/traced.ts'
 import type { InstallerWithObjects, InstallerField, InstallerObject } from './installer-object.ts'
 
 // The report about the fields of a release's installer, such as a Flux HelmRelease or an Argo CD Application,

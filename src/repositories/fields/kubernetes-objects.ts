@@ -1,15 +1,15 @@
 import type { Path } from '../../core/text/json.ts'
-import { ObjectStore } from '../evaluate/flux/object-store.ts'
-import { findSourceReferenceField, listFluxSourceChain } from '../evaluate/flux/referred-sources.ts'
-import type { TracedObjectWithSources } from '../evaluate/traced-cluster.ts'
-import { metadataNamePath, metadataNamespacePath } from '../evaluate/repository.ts'
+import { ObjectStore } from '../trace/flux/object-store.ts'
+import { findSourceReferenceField, listFluxSourceChain } from '../trace/flux/referred-sources.ts'
+import type { TracedObjectWithSources } from '../trace/traced-cluster.ts'
+import { metadataNamePath, metadataNamespacePath } from '../trace/repository.ts'
 import {
   isTracedMap,
   getTracedMap,
   getStringOrEmpty,
   type TracedValue,
   type TracedMap,
-} from '../evaluate/traced.ts'
+} from '../trace/traced.ts'
 import { type ObjectIdentity, listApplicationAndSources } from './argo-application-objects.ts'
 import type { InstallerObject } from './installer-object.ts'
 import { argoFieldRoles } from './tables/argo-cd.ts'

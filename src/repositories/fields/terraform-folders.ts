@@ -5,8 +5,8 @@ import { getFolderPath } from '../../core/text/basics.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
-import { getStringOrEmpty, type TracedMap } from '../evaluate/traced.ts'
-import type { NamedFile } from '../upgrades/identify.ts'
+import { getStringOrEmpty, type TracedMap } from '../trace/traced.ts'
+import type { NamedFile } from '../trace/files/identify.ts'
 import {
   type TerraformVariableMap,
   traceTerraformBlock,

@@ -12,7 +12,7 @@ import {
   type TracedMap,
   type TracedValue,
   traceJson,
-} from '../evaluate/traced.ts'
+} from '../trace/traced.ts'
 
 // Converts a Terraform block to a traced map, in which each field knows its file and line. Variables and
 // locals are filled in, so that a change of `var.context` shows as a change of each field that uses it.

@@ -1,5 +1,5 @@
 import type { Path } from '../../core/text/json.ts'
-import type { TracedValue } from '../evaluate/traced.ts'
+import type { TracedValue } from '../trace/traced.ts'
 import type { FieldRoleSpec, FieldTable } from './tables/field-table.ts'
 
 // Walks an installer's object, such as a HelmRelease, together with the table that gives each field a role.

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { evaluateRepository, toPlainJson } from '../../repositories/index.ts'
-import { addScriptAndModuleClusters } from '../../repositories/upgrades/installers.ts'
+import { addScriptAndModuleClusters } from '../../repositories/trace/installers/installers.ts'
 import {
   applyPatch,
   type JsonObject,

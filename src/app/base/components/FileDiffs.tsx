@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { type Hunk, computeHunks } from '../../../repositories/upgrades/diff-hunks.ts'
-import type { ChangedFile } from '../../../repositories/upgrades/markdown.ts'
+import { type Hunk, computeHunks } from '../../../repositories/edit/report/diff-hunks.ts'
+import type { ChangedFile } from '../../../repositories/edit/report/markdown.ts'
 import { splitCodeLine } from '../../../ui/code-line.ts'
 import styles from './FileDiffs.module.css'
 

@@ -5,7 +5,7 @@ import {
   getPlainStringList,
   type TracedValue,
   listTracedChildren,
-} from '../../evaluate/traced.ts'
+} from '../../trace/traced.ts'
 import {
   harmlessOnlyFor,
   assignRoleToFields,

@@ -1,5 +1,5 @@
 import { hasExternalPlaceholder } from '../../../core/text/values/placeholders.ts'
-import { getStringOrEmpty, type TracedValue } from '../../evaluate/traced.ts'
+import { getStringOrEmpty, type TracedValue } from '../../trace/traced.ts'
 
 // Types and helpers for the tables that classify the fields of an installer's object, such as a Flux
 // HelmRelease. When such an object changes, the role of each changed field decides what the upgrade plan

@@ -60,7 +60,7 @@ export function writeFleetScript(
 
 /**
  * Formats the script, which runs the installer for each file in `clusters/`.
- * `src/repositories/upgrades/file-loops.ts` parses this loop, so keep both in step.
+ * `src/repositories/trace/installers/file-loops.ts` parses this loop, so keep both in step.
  */
 function formatScript(installerCommands: InstallerScriptCommands, input: FleetInput): string {
   const installCommand = installerCommands.formatInstallOrUpgrade(
