@@ -10,7 +10,7 @@ import type { ComponentTab, ConfigWithView, FieldEntry, FieldGroup } from '../..
 import { selectFormTab, setFormSectionOpen, useOpenTabAndSections } from '../base/routing/open-field.ts'
 import { useDeepEqualSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
-import { FieldFindings, FindingCards, useFieldFindings } from './FieldFindings.tsx'
+import { FieldFindings, FindingCards, useFieldFindings } from './fields/FieldFindings.tsx'
 import { formMessages } from './messages.ts'
 import { isEntryChanged } from './shown.ts'
 import { isEntryShown } from '../base/state/visible-entries.ts'

@@ -3,11 +3,11 @@ import { getEntryElementId } from '../../wizard/steps/field-index.ts'
 import type { StepEntry } from '../../wizard/form/step.ts'
 import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { useDeepEqualSelector } from '../base/state/store.ts'
-import { QuestionField } from './QuestionField.tsx'
+import { QuestionField } from './questions/QuestionField.tsx'
 import { translateFormField } from './entry-texts.ts'
-import { FieldRow } from './FieldRow.tsx'
+import { FieldRow } from './fields/FieldRow.tsx'
 import { listShownEntryIndexes } from './shown.ts'
-import { FieldLayoutContext } from './field-layout.ts'
+import { FieldLayoutContext } from './fields/field-layout.ts'
 
 // Renders a list of entries of a step. An entry is either a field for one setting, or a question with a few
 // answers that each set several values.

@@ -6,7 +6,7 @@ import { useDeepEqualSelector, type WizardState } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
 import styles from './PartTable.module.css'
 import { isCellShown } from './shown.ts'
-import { FieldLayoutContext } from './field-layout.ts'
+import { FieldLayoutContext } from './fields/field-layout.ts'
 
 // A table of form fields, with a row for each component (such as the control plane or etcd) and a column for
 // each setting. The help text of the focused field is shown below the table.

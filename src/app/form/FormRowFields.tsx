@@ -4,9 +4,9 @@ import { getEntryElementId } from '../../wizard/steps/field-index.ts'
 import type { FormRow } from '../../wizard/form/step.ts'
 import { useWizard } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
-import styles from './Questions.module.css'
+import styles from './questions/Questions.module.css'
 import { isFieldSetShown } from './shown.ts'
-import { FieldLayoutContext } from './field-layout.ts'
+import { FieldLayoutContext } from './fields/field-layout.ts'
 
 // Renders one row of a step's definition: its main fields or questions, and the follow-up fields that apply
 // to some answers only.

@@ -10,17 +10,17 @@ import { cloudIdentitySwitch } from '../../wizard/steps/workloads/features.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { useStepHeadingRef } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
-import { FieldFindings, StepIdContext } from './FieldFindings.tsx'
+import { FieldFindings, StepIdContext } from './fields/FieldFindings.tsx'
 import { endOfStepAnchor } from './finding-placement.ts'
-import { AccessMethods } from './AccessMethods.tsx'
-import { Backups } from './Backups.tsx'
-import { ChartPackageRow } from './ChartPackageRow.tsx'
-import { ChartVersion } from './ChartVersion.tsx'
-import { DistroRows } from './DistroRows.tsx'
-import { FailureCards } from './FailureCards.tsx'
+import { AccessMethods } from './questions/AccessMethods.tsx'
+import { Backups } from './questions/Backups.tsx'
+import { ChartPackageRow } from './questions/ChartPackageRow.tsx'
+import { ChartVersion } from './questions/ChartVersion.tsx'
+import { DistroRows } from './questions/DistroRows.tsx'
+import { FailureCards } from './questions/FailureCards.tsx'
 import { scrollAnchoringHandlers } from '../base/components/hold-place.ts'
 import { subtitlesByStepId } from './messages.ts'
-import { NodesRow } from './NodesRow.tsx'
+import { NodesRow } from './questions/NodesRow.tsx'
 import { useNewFindingsAnnouncement } from './use-findings-announcement.ts'
 import { FormFieldTable } from './FormFieldTable.tsx'
 import { ComponentTabs } from './ComponentTabs.tsx'
@@ -28,9 +28,9 @@ import { CollapsibleFields } from './CollapsibleFields.tsx'
 import { buildFormRowKey, FormRowFields } from './FormRowFields.tsx'
 import { hasShownRows, isGroupShown } from './shown.ts'
 import styles from './StepPage.module.css'
-import { StoreTable } from './StoreTable.tsx'
-import { SyncTable } from './SyncTable.tsx'
-import { Hardening } from './Hardening.tsx'
+import { StoreTable } from './questions/StoreTable.tsx'
+import { SyncTable } from './questions/SyncTable.tsx'
+import { Hardening } from './questions/Hardening.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
 // Renders a step of the wizard from its definition in `src/wizard`. A step consists of groups. A group has a
@@ -42,7 +42,7 @@ interface CustomContent {
   readonly position: 'replacesGroup' | 'replacesPanel' | 'abovePanel' | 'firstInPanel' | 'lastInPanel'
 }
 
-const CloudIdentity = createLazyComponent(() => import('./CloudIdentity.tsx'), { fallback: null })
+const CloudIdentity = createLazyComponent(() => import('./questions/CloudIdentity.tsx'), { fallback: null })
 
 const customContentByName: Readonly<Record<CustomComponentName, CustomContent>> = {
   'chart-version': { Component: ChartVersion, position: 'firstInPanel' },

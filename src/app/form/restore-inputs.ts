@@ -3,7 +3,7 @@ import { discardOutdatedInputs, inputRecordsByFieldName, pageForm } from '../bas
 import { type SavedInput, savedInputSchema } from '../base/form/saved-input.ts'
 import { textFields, type TextFieldName } from '../base/form/text-fields.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { createUnmountedSettingField } from './setting-field.ts'
+import { createUnmountedSettingField } from './fields/setting-field.ts'
 
 // Invalid text in a form field is not part of the config, so the browser tab saves it separately. This file
 // puts it back into the form after a reload.

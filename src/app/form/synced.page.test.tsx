@@ -4,9 +4,9 @@ import { defaultConfig } from '../../core/index.ts'
 import { goToSettingField, useOpenTabAndSections } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
-import { describeAddedPermissions } from './added-permissions.ts'
+import { describeAddedPermissions } from './fields/added-permissions.ts'
 
-vi.mock('./added-permissions.ts', { spy: true })
+vi.mock('./fields/added-permissions.ts', { spy: true })
 
 const pause = (): Promise<void> => act(() => new Promise<void>((done) => setTimeout(done, 500)))
 const fold = (): HTMLElement => screen.getByRole('button', { name: /^All synced resources/ })

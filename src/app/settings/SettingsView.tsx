@@ -3,7 +3,7 @@ import type { Path } from '../../core/index.ts'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { EmptyState } from '../../ui/Text.tsx'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
-import { StepIdContext } from '../form/FieldFindings.tsx'
+import { StepIdContext } from '../form/fields/FieldFindings.tsx'
 import { Page } from '../base/components/Page.tsx'
 import { useWizard } from '../base/state/store.ts'
 import {

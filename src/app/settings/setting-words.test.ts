@@ -18,7 +18,7 @@ import {
   describeSettingVersions,
 } from '../../wizard/help/describe-setting.ts'
 import type { WizardState } from '../base/state/store.ts'
-import { chooseControlKind } from '../form/control-kind.ts'
+import { chooseControlKind } from '../form/fields/control-kind.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
 import { findWizardField, buildFallbackField } from '../../wizard/help/setting-field.ts'
 

@@ -1,0 +1,83 @@
+import { useMemo } from 'react'
+import { Button } from '../../../ui/Button.tsx'
+import { keepIndentation } from '../../../ui/keep-indentation.ts'
+import { YamlInput } from '../../../ui/FormControls.tsx'
+import { findFirstIssue } from '../../base/form/field.ts'
+import type { ControlCodec } from '../codecs/codecs.ts'
+import type { ControlProps } from './controls.tsx'
+import { formatDefaultValue } from '../entry-texts.ts'
+import { controlMessages } from '../messages.ts'
+import { createTextCodec } from '../codecs/text-codec.ts'
+import { useSettingInput } from './use-setting.ts'
+import { SettingFrame } from './SettingFrame.tsx'
+
+// The form controls that edit a chart setting in a text area.
+
+interface TextAreaFieldProps extends ControlProps {
+  /** Converts between the value of the setting and the text, which may be plain text or YAML. */
+  readonly codec: ControlCodec<string>
+}
+
+/**
+ * A text area at full width. While it is empty, it shows the default, and offers to start from that or from
+ * an example.
+ */
+export function TextAreaField({ setting, entry, ids, codec }: TextAreaFieldProps): React.JSX.Element {
+  const { content: text, error, onChange, onFocus, onBlur, onReset } = useSettingInput(setting, codec, entry)
+  const hasError = error !== null
+  // `formatDefaultValue` returns the same message for every kind of empty default.
+  const isDefaultEmpty = formatDefaultValue(setting.default) === controlMessages.emptyDefault()
+  const defaultText = isDefaultEmpty ? '' : codec.toContent(setting.default)
+  const placeholder = defaultText
+    ? `${controlMessages.defaultComment()}\n${defaultText}`
+    : controlMessages.notSetPlaceholder()
+  const starterText = defaultText || entry.example
+  return (
+    <SettingFrame
+      id={ids.control}
+      entry={entry}
+      setting={setting}
+      error={error}
+      onReset={onReset}
+      isFullWidth
+      isTextArea
+    >
+      <YamlInput
+        id={ids.control}
+        value={text}
+        placeholder={placeholder}
+        errorLine={hasError ? findErrorLine(codec, text) : null}
+        aria-describedby={ids.describedBy({ hasError })}
+        onChange={(event) => onChange(event.target.value)}
+        onKeyDown={keepIndentation}
+        onFocus={onFocus}
+        onBlur={onBlur}
+      />
+      {text === '' && starterText && (
+        <Button variant="link" onClick={() => onChange(starterText)} aria-describedby={ids.title}>
+          {defaultText ? controlMessages.startFromDefault() : controlMessages.insertExample()}
+        </Button>
+      )}
+    </SettingFrame>
+  )
+}
+
+/** Without a text format, the codec does not trim the text. */
+const noTextFormat = undefined
+
+/** Edits a string of several lines, and stores it exactly as it is typed. */
+export function MultilineField({ setting, entry, ids }: ControlProps): React.JSX.Element {
+  const codec = useMemo(() => createTextCodec({ ...setting, type: 'string' }, noTextFormat), [setting])
+  return <TextAreaField setting={setting} entry={entry} ids={ids} codec={codec} />
+}
+
+/**
+ * Returns the line of the first error, or null if the text is valid. An error without a line is shown at line
+ * 1.
+ */
+function findErrorLine(codec: ControlCodec<string>, text: string): number | null {
+  const issue = findFirstIssue(codec.contentParser, text)
+  if (!issue) return null
+  const line: unknown = 'params' in issue ? issue.params?.['line'] : undefined
+  return Number(line || 1)
+}

@@ -1,0 +1,108 @@
+import { deriveValuesOnly, type DerivedView, type Config } from '../../../core/index.ts'
+import { buildFormState } from '../../../wizard/actions/question-input.ts'
+import { countComponentReplicas } from '../../../wizard/form/pod-components.ts'
+import { hasEtcdPods } from '../../../wizard/form/conditions.ts'
+import { readStoreId } from '../../../wizard/steps/backing-store/stores.ts'
+import {
+  readCurrentFailuresAnswer,
+  toleratedFailuresAnswers,
+  isFailureToleranceMissed,
+} from '../../../wizard/steps/high-availability/failures.ts'
+import { hasDnsPods } from '../../../wizard/steps/high-availability/step.ts'
+import { pageActionEnvironment, computeConfigAfterAnswer } from '../../base/state/dispatch.ts'
+import { createSharedSelector, deriveConfigView, type WizardState } from '../../base/state/store.ts'
+
+// Works out what each answer to the question "How many nodes may fail?" would lead to, before the user
+// selects it.
+
+export interface FailureAnswerPreview {
+  readonly answer: (typeof toleratedFailuresAnswers)[number]
+  /** The numbers of pods of the control plane, of etcd and of CoreDNS, in this order. */
+  readonly podCountsPerComponent: readonly number[]
+  /**
+   * True if fewer nodes could fail than the answer promises. For example, the user has once chosen this
+   * answer and then relaxed the anti-affinity. The wizard remembers that setting, and brings it back with the
+   * answer.
+   */
+  readonly isNotGuaranteed: boolean
+  /** True if the running virtual cluster cannot change in this way. */
+  readonly needsNewCluster: boolean
+}
+
+/** Selects the answer that matches the current replica counts. */
+export const selectCurrentFailuresAnswer = createSharedSelector(readCurrentFailuresAnswer)
+
+/**
+ * Selects the preview of each answer. The wrapper keeps components from rendering again if the previews are
+ * equal.
+ */
+export const selectFailureAnswerPreviews = createSharedSelector(getCachedPreviews)
+
+let previewCache: { readonly key: string; readonly previews: readonly FailureAnswerPreview[] } | undefined
+
+/**
+ * Returns the last previews if they still apply, and otherwise builds new ones. Building a preview is slow,
+ * because it applies an answer to the whole config. Each keystroke changes the state, but seldom the
+ * previews.
+ */
+function getCachedPreviews(state: WizardState): readonly FailureAnswerPreview[] {
+  const key = buildCacheKey(state)
+  if (previewCache?.key !== key) {
+    previewCache = { key, previews: toleratedFailuresAnswers.map((answer) => buildPreview(answer, state)) }
+  }
+  return previewCache.previews
+}
+
+/** The previews are computed again only if one of these values changes. */
+function buildCacheKey(state: WizardState): string {
+  const { config, view } = state
+  const { aside: valuesOfEarlierAnswers, chart, cluster } = config
+  const runningChart = cluster.previous?.chart
+  return JSON.stringify([
+    selectCurrentFailuresAnswer(state),
+    countPodsPerComponent(config, state),
+    listUpgradeErrorNames(view),
+    chart,
+    valuesOfEarlierAnswers,
+    runningChart,
+    readStoreId(view.effectiveValues),
+  ])
+}
+
+function buildPreview(answer: FailureAnswerPreview['answer'], state: WizardState): FailureAnswerPreview {
+  const isCurrentAnswer = answer === selectCurrentFailuresAnswer(state)
+  const configWithAnswer = isCurrentAnswer
+    ? state.config
+    : computeConfigAfterAnswer('failures', answer, state.config)
+  // If an upgrade to this answer would cause an error, only a new virtual cluster can have the answer.
+  const needsNewCluster = causesNewUpgradeError(configWithAnswer, state.view)
+  return {
+    answer,
+    podCountsPerComponent: countPodsPerComponent(configWithAnswer, state),
+    isNotGuaranteed: isFailureToleranceMissed(buildFormState(configWithAnswer, pageActionEnvironment)),
+    needsNewCluster,
+  }
+}
+
+function countPodsPerComponent(config: Config, currentState: WizardState): readonly number[] {
+  const view =
+    config === currentState.config ? currentState.view : deriveValuesOnly(config, currentState.catalog)
+  return [
+    countComponentReplicas(view.effectiveValues, 'controlPlane'),
+    hasEtcdPods(config, view) ? countComponentReplicas(view.effectiveValues, 'etcd') : 0,
+    hasDnsPods(config, view) ? countComponentReplicas(view.effectiveValues, 'coredns') : 0,
+  ]
+}
+
+function causesNewUpgradeError(newConfig: Config, currentView: DerivedView): boolean {
+  const hasRunningRelease = currentView.runningChanges !== null
+  if (!hasRunningRelease) return false
+  const currentErrorNames = listUpgradeErrorNames(currentView)
+  return listUpgradeErrorNames(deriveConfigView(newConfig)).some((name) => !currentErrorNames.includes(name))
+}
+
+/** Names the errors that upgrading the running virtual cluster to these values would cause. */
+function listUpgradeErrorNames({ runningChanges }: DerivedView): readonly string[] {
+  const upgradeEffects = runningChanges?.effects ?? []
+  return upgradeEffects.filter(({ severity }) => severity === 'error').map(({ name }) => name)
+}
