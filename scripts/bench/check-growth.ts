@@ -27,7 +27,7 @@ const tolerated = 2 * factor
 const noticeable = (short * factor) ** 2 / 4
 
 /** Compares lists in pairs only up to a fixed length. */
-const bounded = /^src\/core\/text\/values\/align-lists\.ts /
+const bounded = /^src\/core\/text\/values\/patch\/align-lists\.ts /
 
 const hasList = (values: JsonObject): boolean =>
   JSON.stringify(lengthened(values, 2, false)) !== JSON.stringify(lengthened(values, 1, false))

@@ -7,7 +7,7 @@ import { loadCatalog } from './chart/catalog/catalog.ts'
 import type { JsonObject } from './text/json.ts'
 import { minimiseOverrides } from './text/values/coalesce.ts'
 import { parseValuesDocument } from './text/values/read-document.ts'
-import { applyFirstChanges } from './text/values/patch-text.ts'
+import { applyFirstChanges } from './text/values/patch/patch-text.ts'
 import { writeOverridesIntoText } from './revise-text.ts'
 import { readValues } from './text/values/yaml.ts'
 

@@ -111,10 +111,10 @@ export const areas: Readonly<Record<string, Area>> = {
     sources: [
       'wizard/delivery/**',
       ...modules('core/exchange/installers', 'argo-cd/files flux/files terraform/files'),
-      ...modules('core/text/values', 'file-header legacy-file-header'),
+      ...modules('core/text/values/comments', 'file-header legacy-file-header'),
     ],
     tests: [
-      'core/text/values/file-header',
+      'core/text/values/comments/file-header',
       ...within('core/exchange/installers', 'argo-cd/files flux/files terraform/files'),
       ...within('wizard/delivery', 'file-notes secret-references secrets deliver'),
       ...within('core/exchange/installers/shared', 'targets schemas.contract'),

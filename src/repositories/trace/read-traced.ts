@@ -1,6 +1,6 @@
 import { extractFirstDocument, splitDocuments } from '../../core/text/values/documents.ts'
 import { limitMessages, inputLimits } from '../../core/text/values/limits.ts'
-import { parseYamlRoots } from '../../core/text/values/read-nodes.ts'
+import { parseYamlRoots } from '../../core/text/values/syntax/read-nodes.ts'
 import { parseYaml, getYamlErrorReason } from '../../core/text/values/yaml.ts'
 import { traceDocument } from './trace-document.ts'
 import {

@@ -1,5 +1,5 @@
 import type { Json } from '../../core/text/json.ts'
-import { type YamlChild, findChildrenAlongPath, type YamlNode } from '../../core/text/values/nodes.ts'
+import { type YamlChild, findChildrenAlongPath, type YamlNode } from '../../core/text/values/syntax/nodes.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
 import { type LineLocator, type TracedValue, createTracedMap, type TracedScalar } from './traced.ts'
 

@@ -3,9 +3,9 @@ import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import type { RepeatedKeyLines } from '../../core/text/merge/repeated-keys.ts'
-import { findRepeatedKeys, type YamlNode } from '../../core/text/values/nodes.ts'
+import { findRepeatedKeys, type YamlNode } from '../../core/text/values/syntax/nodes.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
-import { parseYamlRoots } from '../../core/text/values/read-nodes.ts'
+import { parseYamlRoots } from '../../core/text/values/syntax/read-nodes.ts'
 import { isSameJson } from '../../core/text/values/tree.ts'
 import {
   type ScalarSpellingFinder,

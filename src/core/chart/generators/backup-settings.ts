@@ -13,7 +13,7 @@ import {
   chooseS3Provider,
   formatSecretEnvSources,
 } from './backup-job.ts'
-import { formatFlowValue } from '../../text/values/format-value.ts'
+import { formatFlowValue } from '../../text/values/patch/format-value.ts'
 
 // Reads and edits the settings of the etcd backup CronJob in the text of its manifest. The user may have
 // changed that text by hand, so each edit touches only the lines that it must.

@@ -1,7 +1,7 @@
 import { measureIndent } from '../../text/basics.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
-import { patchValuesText } from '../../text/values/patch-text.ts'
+import { patchValuesText } from '../../text/values/patch/patch-text.ts'
 import { setAtPath } from '../../text/values/tree.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'

@@ -1,7 +1,7 @@
 import type { Path } from '../../text/json.ts'
 import { findLineIndex } from '../../text/values/positions.ts'
-import { parseTolerantly } from '../../text/values/tolerant-reader.ts'
-import type { TolerantTree, TolerantLine, TolerantNode } from '../../text/values/tolerant-tree.ts'
+import { parseTolerantly } from '../../text/values/syntax/tolerant-reader.ts'
+import type { TolerantTree, TolerantLine, TolerantNode } from '../../text/values/syntax/tolerant-tree.ts'
 import { findFlowCursor } from './flow-cursor.ts'
 
 // Finds out which key or value the cursor is in, so that an editor can complete it. It must work while the

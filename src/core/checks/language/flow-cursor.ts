@@ -1,6 +1,6 @@
 import type { Path } from '../../text/json.ts'
 import type { OffsetRange } from '../../text/values/positions.ts'
-import { findEndOfQuotedText } from '../../text/values/scan-line.ts'
+import { findEndOfQuotedText } from '../../text/values/syntax/scan-line.ts'
 
 // Finds out where the cursor is inside a YAML value in flow style, such as `{a: [1, 2]}`. The value may be
 // incomplete, because the user is still typing.

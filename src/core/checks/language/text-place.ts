@@ -1,5 +1,5 @@
 import type { Path } from '../../text/json.ts'
-import { findChildrenAlongPath, type YamlChild, type YamlNode } from '../../text/values/nodes.ts'
+import { findChildrenAlongPath, type YamlChild, type YamlNode } from '../../text/values/syntax/nodes.ts'
 import type { OffsetRange } from '../../text/values/positions.ts'
 
 // Locates a setting in the text of a values file, so that an editor can underline it.

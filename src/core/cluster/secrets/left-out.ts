@@ -1,6 +1,6 @@
 import type { Config } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { findTodoComments } from '../../text/values/todo-comments.ts'
+import { findTodoComments } from '../../text/values/comments/todo-comments.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 
 // The URL of the page contains the configuration, but leaves out values that could be secrets. When somebody

@@ -1,4 +1,4 @@
-import { findEndOfQuotedText } from '../../text/values/scan-line.ts'
+import { findEndOfQuotedText } from '../../text/values/syntax/scan-line.ts'
 import { createScalarNode, type PositionedNode } from './text-node.ts'
 
 // Reads one scalar from a text that looks like YAML, but may be invalid. Reading never fails: what is not a

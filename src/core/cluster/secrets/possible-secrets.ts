@@ -1,6 +1,6 @@
 import { type Config, defaultConfig, emptyStartingPoint, type RunningReleaseState } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
-import { findSettingComments } from '../../text/values/comments.ts'
+import { findSettingComments } from '../../text/values/comments/comments.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import {
   filterValues,

@@ -1,7 +1,7 @@
 import { inputLimits } from '../../text/values/limits.ts'
-import type { YamlNode } from '../../text/values/nodes.ts'
+import type { YamlNode } from '../../text/values/syntax/nodes.ts'
 import type { OffsetRange } from '../../text/values/positions.ts'
-import { parseYamlRoots } from '../../text/values/read-nodes.ts'
+import { parseYamlRoots } from '../../text/values/syntax/read-nodes.ts'
 import { copyNodeAsAlias, createCollectionNode, createScalarNode, type PositionedNode } from './text-node.ts'
 
 // Reads valid YAML or JSON as a tree of keys and values with their offsets, so that secrets can be found by

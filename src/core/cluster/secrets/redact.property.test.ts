@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { defaultConfig } from '../../config.ts'
-import { parseYamlSyntaxTree } from '../../text/values/read-nodes.ts'
+import { parseYamlSyntaxTree } from '../../text/values/syntax/read-nodes.ts'
 import { anyMarkedText, anyMarkedValues, anyMarkedYaml, secretMark } from './marked-secret.arbitrary.ts'
 import { redact, redactConfig, redactText } from './redact.ts'
 import { runsOf, isExhaustive } from '../../../testing/test-depth.setup.ts'

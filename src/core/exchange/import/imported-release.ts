@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import type { PasteProblem } from '../../text/paste/paste-repair.ts'
-import { patchValuesText } from '../../text/values/patch-text.ts'
+import { patchValuesText } from '../../text/values/patch/patch-text.ts'
 import { findPlaceholderPaths } from '../../text/values/placeholders.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
-import { readFileHeader } from '../../text/values/file-header.ts'
+import { readFileHeader } from '../../text/values/comments/file-header.ts'
 import { parseYaml, readValues } from '../../text/values/yaml.ts'
 import { keepHeaderVersionUnlessOutdated } from './versions/header-version.ts'
 import { importText } from './import-text.ts'

@@ -6,9 +6,9 @@ import {
 import type { Config } from '../../config.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { addTodoComment, findTodoComments } from '../../text/values/todo-comments.ts'
+import { addTodoComment, findTodoComments } from '../../text/values/comments/todo-comments.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { unwrapComments } from '../../text/values/wrap-comment.ts'
+import { unwrapComments } from '../../text/values/comments/wrap-comment.ts'
 
 // The URL in the address bar omits every text that could be a secret. When somebody opens such a URL, this
 // file marks the omitted settings with comments in the values file.

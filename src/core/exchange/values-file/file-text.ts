@@ -8,19 +8,19 @@ import type { Config } from '../../config.ts'
 import { listStartingPointCommentReplacements, type ValuesEdit } from './starting-point-comments.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { computeEffectiveValues, minimiseOverrides } from '../../text/values/coalesce.ts'
-import { readFileHeader, setFileHeader } from '../../text/values/file-header.ts'
+import { readFileHeader, setFileHeader } from '../../text/values/comments/file-header.ts'
 import {
   addTodoComment,
   type TodoComment,
   findTodoComments,
   findDocumentTodos,
-} from '../../text/values/todo-comments.ts'
+} from '../../text/values/comments/todo-comments.ts'
 import { type ValuesDocument, parseValuesDocumentCached } from '../../text/values/read-document.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
-import type { TextReplacement } from '../../text/values/edit-children.ts'
+import type { TextReplacement } from '../../text/values/patch/edit-children.ts'
 import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
-import { spliceDocument, createLineRemoval } from '../../text/values/splice-document.ts'
+import { spliceDocument, createLineRemoval } from '../../text/values/patch/splice-document.ts'
 
 // Writes the text of the values file, and keeps the wizard's comments in it accurate while the user edits the
 // form. The wizard writes three kinds of comments:

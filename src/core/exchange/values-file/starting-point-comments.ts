@@ -1,12 +1,12 @@
 import { allKnownFileComments } from './file-comments.ts'
 import { dropOutdatedHeadingName } from './file-heading.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { listCommentCandidatesAboveKeys } from '../../text/values/comments.ts'
+import { listCommentCandidatesAboveKeys } from '../../text/values/comments/comments.ts'
 import type { ValuesDocument } from '../../text/values/read-document.ts'
 import { formatPath } from '../../text/values/tree.ts'
-import { unwrapComments, wrapComment } from '../../text/values/wrap-comment.ts'
-import type { TextReplacement } from '../../text/values/edit-children.ts'
-import { createLineRemoval } from '../../text/values/splice-document.ts'
+import { unwrapComments, wrapComment } from '../../text/values/comments/wrap-comment.ts'
+import type { TextReplacement } from '../../text/values/patch/edit-children.ts'
+import { createLineRemoval } from '../../text/values/patch/splice-document.ts'
 
 // The values file of a starting point comes with two kinds of comments. This file keeps them accurate when
 // the user edits the form.

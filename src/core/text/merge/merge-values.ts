@@ -7,7 +7,7 @@ import {
   type Path,
   setOwnProperty,
 } from '../json.ts'
-import { findYamlNode, type YamlNode } from '../values/nodes.ts'
+import { findYamlNode, type YamlNode } from '../values/syntax/nodes.ts'
 import { diffValues, getAtPath, isSameJson, type PathChange } from '../values/tree.ts'
 
 // What two blocks of values mean together. Unlike Helm, this joins lists whose items can be told apart.

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { Path } from '../json.ts'
-import { findRepeatedKeys, type YamlNode } from '../values/nodes.ts'
+import { findRepeatedKeys, type YamlNode } from '../values/syntax/nodes.ts'
 import { findLineIndex, indexTextPositions } from '../values/positions.ts'
 
 /** A key that occurs again in its map. Lines count from 1. */

@@ -1,8 +1,8 @@
 import type { Path } from '../json.ts'
 import { memoizeRecent } from '../memoize-recent.ts'
-import { walkYamlKeys } from './walk-yaml-keys.ts'
+import { walkYamlKeys } from './syntax/walk-yaml-keys.ts'
 import { findLineIndex, indexTextPositions } from './positions.ts'
-import { parseYamlRoots } from './read-nodes.ts'
+import { parseYamlRoots } from './syntax/read-nodes.ts'
 
 /** Matches a line that is neither blank nor a comment. */
 const contentLinePattern = /^ *[^\s#]/m

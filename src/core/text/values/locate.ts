@@ -1,8 +1,8 @@
 import type { Path } from '../json.ts'
 import { memoizeRecent } from '../memoize-recent.ts'
-import { findChildrenAlongPath, type YamlChild, type YamlNode } from './nodes.ts'
+import { findChildrenAlongPath, type YamlChild, type YamlNode } from './syntax/nodes.ts'
 import { type OffsetRange, indexTextPositions, type TextSpan } from './positions.ts'
-import { parseYamlRoots } from './read-nodes.ts'
+import { parseYamlRoots } from './syntax/read-nodes.ts'
 
 /** The lines and columns of a path in a text, or of its nearest ancestor. */
 export interface LocatedSpan extends TextSpan {

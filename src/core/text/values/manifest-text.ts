@@ -5,8 +5,8 @@ import {
   restoreActionsInText,
   restoreActionsInValue,
 } from './mask-actions.ts'
-import { findYamlNode, findRepeatedKeys } from './nodes.ts'
-import { patchValuesText } from './patch-text.ts'
+import { findYamlNode, findRepeatedKeys } from './syntax/nodes.ts'
+import { patchValuesText } from './patch/patch-text.ts'
 import { parseValuesDocument, type ValuesDocument } from './read-document.ts'
 import { isSameJson, getAtPath, doPathsOverlap, read, setAtPath } from './tree.ts'
 

@@ -1,8 +1,8 @@
 import type { JsonObject } from '../json.ts'
 import { memoizeRecent } from '../memoize-recent.ts'
 import { extractFirstDocument } from './documents.ts'
-import { findSourceLine, type YamlNode, type YamlChild } from './nodes.ts'
-import { parseYamlSyntaxTree, type ScalarRange } from './read-nodes.ts'
+import { findSourceLine, type YamlNode, type YamlChild } from './syntax/nodes.ts'
+import { parseYamlSyntaxTree, type ScalarRange } from './syntax/read-nodes.ts'
 import { readValues } from './yaml.ts'
 
 // Parses a values file for editing: its values, its syntax tree, its comments and its formatting.

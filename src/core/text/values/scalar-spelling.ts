@@ -1,7 +1,7 @@
 import { resolveScalarLikeGo } from '../go/resolve-scalar.ts'
 import { isObject, type Json, type Path } from '../json.ts'
-import { type YamlNode, findYamlNode } from './nodes.ts'
-import { parseYamlRoots } from './read-nodes.ts'
+import { type YamlNode, findYamlNode } from './syntax/nodes.ts'
+import { parseYamlRoots } from './syntax/read-nodes.ts'
 import { isSameJson } from './tree.ts'
 import { readValues } from './yaml.ts'
 

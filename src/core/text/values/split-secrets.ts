@@ -1,6 +1,6 @@
 import type { JsonObject, Path } from '../json.ts'
 import { getAtPath, setAtPath, unsetAtPath } from './tree.ts'
-import { addTodoComment } from './todo-comments.ts'
+import { addTodoComment } from './comments/todo-comments.ts'
 
 // A download can split the values into a main file and a secrets file, which is in `do-not-commit/`. The main
 // file then ends with the "secrets comment", which lists the settings that were moved:

@@ -14,9 +14,9 @@ import { isObject, type Json, type JsonObject } from '../json.ts'
 import { memoizeRecent } from '../memoize-recent.ts'
 import { mergeValuesInOrder } from './coalesce.ts'
 import { extractFirstDocument, splitDocuments } from './documents.ts'
-import { explainYamlError } from './explain-yaml.ts'
+import { explainYamlError } from './syntax/explain-yaml.ts'
 import { limitMessages, inputLimits } from './limits.ts'
-import type { TextFix } from './mistakes.ts'
+import type { TextFix } from './syntax/mistakes.ts'
 
 // Reads the user's YAML as Helm does, within limits, and with error messages that explain the mistake.
 

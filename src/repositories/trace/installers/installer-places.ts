@@ -3,7 +3,7 @@ import {
   createImportedValuesLocator,
   type Installation,
 } from '../../../core/exchange/import/index.ts'
-import { chartVersionCommentPrefix } from '../../../core/text/values/file-header.ts'
+import { chartVersionCommentPrefix } from '../../../core/text/values/comments/file-header.ts'
 import { type FileLine, type TracedValue, type TracedMap, traceJson } from '../index.ts'
 import { isObject, type Json, type JsonObject, asList, type Path } from '../../../core/text/json.ts'
 import type { Locator } from '../../../core/text/values/locate.ts'

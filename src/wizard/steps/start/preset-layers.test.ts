@@ -17,7 +17,7 @@ import {
 } from '../../../core/index.ts'
 import { loadChartOfMinor } from '../../../core/chart/load-version.ts'
 import { dropOutdatedHeadingName } from '../../../core/exchange/values-file/file-heading.ts'
-import { unwrapComments } from '../../../core/text/values/wrap-comment.ts'
+import { unwrapComments } from '../../../core/text/values/comments/wrap-comment.ts'
 import { redactText } from '../../../core/cluster/secrets/redact.ts'
 import { allPresets, allPresetOptions, type Preset, mainPresets, hostlessPresets } from './presets.ts'
 import { generateStartingPointFile } from './write.ts'

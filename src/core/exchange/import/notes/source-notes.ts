@@ -5,7 +5,7 @@ import {
   locateRepeatedKeys,
   type RepeatedKeyLines,
 } from '../../../text/merge/repeated-keys.ts'
-import { parseYamlRoots } from '../../../text/values/read-nodes.ts'
+import { parseYamlRoots } from '../../../text/values/syntax/read-nodes.ts'
 import { findPlaceholderPaths } from '../../../text/values/placeholders.ts'
 import { isSameJson } from '../../../text/values/tree.ts'
 import { extractFirstDocument } from '../../../text/values/documents.ts'

@@ -5,7 +5,7 @@ import { migrateValues, type SettingMove } from '../../../chart/catalog/migrate.
 import { applyMove, findSettingMove } from '../../../chart/catalog/moves.ts'
 import { type SettingKey, walkSettingKeys } from '../../../text/values/walk-setting-keys.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { patchValuesText } from '../../../text/values/patch-text.ts'
+import { patchValuesText } from '../../../text/values/patch/patch-text.ts'
 import { mergeValues } from '../../../text/values/coalesce.ts'
 import {
   diffValues,

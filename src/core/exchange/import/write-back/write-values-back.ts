@@ -1,7 +1,7 @@
 import { trimTrailingAsciiWhitespace } from '../../../text/go/line-breaks.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { isBlankLine } from '../../../text/paste/paste-repair.ts'
-import { patchValuesText } from '../../../text/values/patch-text.ts'
+import { patchValuesText } from '../../../text/values/patch/patch-text.ts'
 import { diffValues, isSameJson, getAtPath, setAtPath, unsetAtPath } from '../../../text/values/tree.ts'
 import { readValues } from '../../../text/values/yaml.ts'
 import { findNestedBlock, type TextOrigin } from '../embedded-text.ts'

@@ -7,7 +7,7 @@ import {
   requiredShellVariable,
   type ShellOption,
 } from '../../../text/shell/command.ts'
-import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
+import { chartVersionCommentPrefix } from '../../../text/values/comments/file-header.ts'
 import { buildValuesFileOptions } from '../shared/commands.ts'
 import { buildReplicasOption, formatWaitForReadyReplicas } from '../shared/first-member.ts'
 import { explainAddingToFleet, buildFleetValuesFiles, listRelativeSecretFilePaths } from './cluster-files.ts'

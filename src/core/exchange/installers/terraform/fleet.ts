@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { addVclusterPrefix } from '../../../cluster/assumptions/fleet.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { formatCommandText, formatInlineCommand } from '../../../text/shell/command.ts'
-import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
+import { chartVersionCommentPrefix } from '../../../text/values/comments/file-header.ts'
 import {
   explainAddingToFleet,
   buildFleetValuesFiles,

@@ -15,11 +15,11 @@ import {
   type SequenceEvent,
   YAMLException,
 } from 'js-yaml'
-import { trimTrailingAsciiWhitespace } from '../go/line-breaks.ts'
-import { resolveScalarLikeGo } from '../go/resolve-scalar.ts'
-import { memoizeRecent } from '../memoize-recent.ts'
+import { trimTrailingAsciiWhitespace } from '../../go/line-breaks.ts'
+import { resolveScalarLikeGo } from '../../go/resolve-scalar.ts'
+import { memoizeRecent } from '../../memoize-recent.ts'
 import { type YamlChild, findSourceLine, type YamlNode, skipBlank } from './nodes.ts'
-import { parseYamlEvents } from './yaml.ts'
+import { parseYamlEvents } from '../yaml.ts'
 
 // Builds our syntax tree (`YamlNode`) from the flat events of js-yaml's parser, and adds the offsets that the
 // events lack, such as those of dashes, colons and closing brackets. In an event, an offset of -1 means that

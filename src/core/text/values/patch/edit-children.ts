@@ -1,7 +1,7 @@
-import type { JsonObject, Json } from '../json.ts'
-import { findSourceLine, type YamlChild, type YamlNode, skipBlank } from './nodes.ts'
-import type { ValuesDocument } from './read-document.ts'
-import { dumpYaml } from './write-yaml.ts'
+import type { JsonObject, Json } from '../../json.ts'
+import { findSourceLine, type YamlChild, type YamlNode, skipBlank } from '../syntax/nodes.ts'
+import type { ValuesDocument } from '../read-document.ts'
+import { dumpYaml } from '../write-yaml.ts'
 
 // Removes and inserts the children of maps and lists in a YAML text, and keeps its comments. A child is an
 // entry of a map or an item of a list. "Block" style uses indentation, and "flow" style uses braces and

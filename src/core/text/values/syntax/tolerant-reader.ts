@@ -1,4 +1,4 @@
-import { extractFirstDocument } from './documents.ts'
+import { extractFirstDocument } from '../documents.ts'
 import {
   findEndOfQuotedText,
   findLineCommentStart,

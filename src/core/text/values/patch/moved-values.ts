@@ -1,5 +1,5 @@
-import { isObject, type Json, type JsonObject, type Path } from '../json.ts'
-import { diffValues, type PathChange } from './tree.ts'
+import { isObject, type Json, type JsonObject, type Path } from '../../json.ts'
+import { diffValues, type PathChange } from '../tree.ts'
 
 // Detects the values that an edit has moved to another path, for example in an upgrade, by comparing the old
 // and the new values.

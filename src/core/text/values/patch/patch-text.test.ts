@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { applyEditToValues } from '../../apply.ts'
-import type { Edit } from '../../config.ts'
-import type { Json, Path } from '../json.ts'
+import { applyEditToValues } from '../../../apply.ts'
+import type { Edit } from '../../../config.ts'
+import type { Json, Path } from '../../json.ts'
 import { patchValuesText } from './patch-text.ts'
-import { readValues } from './yaml.ts'
+import { readValues } from '../yaml.ts'
 
 const edited = (text: string, edits: readonly Edit[]): string => {
   const read = readValues(text)

@@ -1,7 +1,7 @@
-import { isObject, type Json, type JsonObject } from '../json.ts'
-import type { PatchState } from './edit-children.ts'
+import { isObject, type Json, type JsonObject } from '../../json.ts'
+import type { PatchState } from '../patch/edit-children.ts'
 import type { YamlChild, YamlNode } from './nodes.ts'
-import { isSameJson } from './tree.ts'
+import { isSameJson } from '../tree.ts'
 
 // A YAML map can inherit entries from anchors through a merge key, as in `<<: *defaults`. This file decides
 // whether merge keys and aliases still work after an edit has changed or removed anchors.

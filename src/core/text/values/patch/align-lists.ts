@@ -1,5 +1,5 @@
-import type { JsonArray } from '../json.ts'
-import { isSameJson } from './tree.ts'
+import type { JsonArray } from '../../json.ts'
+import { isSameJson } from '../tree.ts'
 
 // Matches the items of an old list with those of a new one, so that an edit can leave as many items untouched
 // as possible.

@@ -1,6 +1,6 @@
-import type { Path } from '../json.ts'
-import { findChildrenAlongPath, findSourceLine, type YamlChild, type YamlNode } from './nodes.ts'
-import type { ValuesDocument } from './read-document.ts'
+import type { Path } from '../../json.ts'
+import { findChildrenAlongPath, findSourceLine, type YamlChild, type YamlNode } from '../syntax/nodes.ts'
+import type { ValuesDocument } from '../read-document.ts'
 import { isTodoLine } from './todo-syntax.ts'
 
 // Decides where a new to-do comment goes in a values text. Such a comment marks a setting that the user still

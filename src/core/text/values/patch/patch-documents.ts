@@ -1,9 +1,9 @@
-import { type JsonObject, isObject, type Path } from '../json.ts'
-import { mergeValuesInOrder } from './coalesce.ts'
+import { type JsonObject, isObject, type Path } from '../../json.ts'
+import { mergeValuesInOrder } from '../coalesce.ts'
 import { findMovedValues } from './moved-values.ts'
-import { diffValues, isSameJson, formatPath, getAtPath, setAtPath, unsetAtPath } from './tree.ts'
-import { type SourceDocument, splitDocuments } from './documents.ts'
-import { readValues } from './yaml.ts'
+import { diffValues, isSameJson, formatPath, getAtPath, setAtPath, unsetAtPath } from '../tree.ts'
+import { type SourceDocument, splitDocuments } from '../documents.ts'
+import { readValues } from '../yaml.ts'
 
 // Edits a values file with several YAML documents, which Helm merges. Each change goes to the document that
 // has the setting. If a value moves to another path, as when a setting is renamed, it stays in its document.

@@ -1,10 +1,10 @@
-import type { JsonObject } from '../json.ts'
+import type { JsonObject } from '../../json.ts'
 import { patchValue } from './patch-value.ts'
-import { type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
-import { isSameJson } from './tree.ts'
+import { type ValuesDocument, parseValuesDocumentCached } from '../read-document.ts'
+import { isSameJson } from '../tree.ts'
 import { applyTextReplacements, type PatchState, type ValuePlace } from './edit-children.ts'
 import { formatBlockValue } from './format-value.ts'
-import type { YamlNode } from './nodes.ts'
+import type { YamlNode } from '../syntax/nodes.ts'
 import { assembleFileText } from './splice-document.ts'
 
 // Makes one attempt to edit the text of a YAML document so that it has new values. An edit can go wrong in

@@ -1,10 +1,10 @@
-import { setOwnProperty, type JsonObject, isObject, type Json, type Path } from '../json.ts'
+import { setOwnProperty, type JsonObject, isObject, type Json, type Path } from '../../json.ts'
 import { patchDocuments } from './patch-documents.ts'
 import { patchAndMoveComments } from './move-comments.ts'
-import { type ValuesDocument, parseValuesDocumentCached, type YamlStyle } from './read-document.ts'
-import { getAtPath, isSameJson } from './tree.ts'
+import { type ValuesDocument, parseValuesDocumentCached, type YamlStyle } from '../read-document.ts'
+import { getAtPath, isSameJson } from '../tree.ts'
 import { rewriteWholeDocument } from './edit-children.ts'
-import { splitDocuments } from './documents.ts'
+import { splitDocuments } from '../documents.ts'
 import { editAndVerify } from './patch-attempt.ts'
 
 // Edits the text of a values file so that it has new values, and keeps the user's comments and formatting. An

@@ -1,6 +1,6 @@
 import { applyTextReplacements, type TextReplacement } from './edit-children.ts'
-import { findSourceLine } from './nodes.ts'
-import type { ValuesDocument } from './read-document.ts'
+import { findSourceLine } from '../syntax/nodes.ts'
+import type { ValuesDocument } from '../read-document.ts'
 
 // Replaces ranges in the first YAML document of a parsed values file, and puts the whole text together again.
 

@@ -1,4 +1,4 @@
-import { type JsonArray, isObject, type Json, type JsonObject } from '../json.ts'
+import { type JsonArray, isObject, type Json, type JsonObject } from '../../json.ts'
 import { alignLists } from './align-lists.ts'
 import {
   type PatchState,
@@ -11,11 +11,11 @@ import {
   type ValuePlace,
 } from './edit-children.ts'
 import { formatBlockValue, formatFlowValue, detectFlowStyle } from './format-value.ts'
-import { hasBrokenAlias, planMergeKey } from './merge-keys.ts'
+import { hasBrokenAlias, planMergeKey } from '../syntax/merge-keys.ts'
 import { hasValueMovedBetweenSections } from './moved-values.ts'
-import type { YamlNode, YamlChild } from './nodes.ts'
+import type { YamlNode, YamlChild } from '../syntax/nodes.ts'
 import { replaceWholeValue } from './replace-value.ts'
-import { isSameJson } from './tree.ts'
+import { isSameJson } from '../tree.ts'
 
 // Walks the syntax tree of a YAML text, and collects in a `PatchState` the text replacements that change its
 // values while keeping its formatting and comments. "Flow" style uses braces and brackets, and "block" style

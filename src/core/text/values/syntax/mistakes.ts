@@ -1,5 +1,5 @@
-import { t } from '../../../i18n/index.ts'
-import type { TextSpan } from './positions.ts'
+import { t } from '../../../../i18n/index.ts'
+import type { TextSpan } from '../positions.ts'
 import { parseTolerantly } from './tolerant-reader.ts'
 import type { TolerantLine, TolerantNode, TolerantTree } from './tolerant-tree.ts'
 

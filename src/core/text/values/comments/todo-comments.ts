@@ -1,11 +1,11 @@
-import type { Path } from '../json.ts'
-import type { YamlNode } from './nodes.ts'
-import { type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
-import { type YamlKeyLocation, walkYamlKeys } from './walk-yaml-keys.ts'
-import { createLineRemoval, spliceDocument } from './splice-document.ts'
+import type { Path } from '../../json.ts'
+import type { YamlNode } from '../syntax/nodes.ts'
+import { type ValuesDocument, parseValuesDocumentCached } from '../read-document.ts'
+import { type YamlKeyLocation, walkYamlKeys } from '../syntax/walk-yaml-keys.ts'
+import { createLineRemoval, spliceDocument } from '../patch/splice-document.ts'
 import { placeTodoComment } from './todo-placement.ts'
 import { formatTodoComment, parseTodo, todoMarker } from './todo-syntax.ts'
-import { isSameJson } from './tree.ts'
+import { isSameJson } from '../tree.ts'
 
 // A to-do comment marks a setting that the user still has to fill in. This file finds, adds and removes such
 // comments in a values text.

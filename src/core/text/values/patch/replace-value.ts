@@ -1,8 +1,8 @@
-import type { Json } from '../json.ts'
+import type { Json } from '../../json.ts'
 import { dropAnchors, type PatchState, type ValuePlace } from './edit-children.ts'
 import { type BlockValueLines, detectFlowStyle, formatBlockValue, formatFlowValue } from './format-value.ts'
-import { findSourceLine, type YamlNode } from './nodes.ts'
-import type { YamlComment } from './read-document.ts'
+import { findSourceLine, type YamlNode } from '../syntax/nodes.ts'
+import type { YamlComment } from '../read-document.ts'
 
 // Rewrites a whole value in a YAML text, where it cannot be edited child by child. "Flow" style uses braces
 // and brackets, and "block" style uses indentation. A "block scalar" is a multi-line string that starts with

@@ -1,5 +1,5 @@
-import type { Path } from '../json.ts'
-import type { YamlComment } from './read-document.ts'
+import type { Path } from '../../json.ts'
+import type { YamlComment } from '../read-document.ts'
 import { commentWidth, unwrapComments, wrapComment } from './wrap-comment.ts'
 
 // Reads and writes the text of a to-do comment, which marks a setting that the user still has to fill in. The

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { JsonObject } from '../json.ts'
+import type { JsonObject } from '../../json.ts'
 import { patchValuesText } from './patch-text.ts'
 
 const sleep = { auto: { afterInactivity: '3h' } }

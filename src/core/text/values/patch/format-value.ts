@@ -1,7 +1,7 @@
-import { type JsonObject, type Json, isObject, type JsonArray } from '../json.ts'
-import { findSourceLine, type YamlNode } from './nodes.ts'
-import type { ValuesDocument, YamlStyle } from './read-document.ts'
-import { dumpYaml, dumpYamlFragment } from './write-yaml.ts'
+import { type JsonObject, type Json, isObject, type JsonArray } from '../../json.ts'
+import { findSourceLine, type YamlNode } from '../syntax/nodes.ts'
+import type { ValuesDocument, YamlStyle } from '../read-document.ts'
+import { dumpYaml, dumpYamlFragment } from '../write-yaml.ts'
 
 // Formats a value that is inserted into an existing YAML text, in the style of that text. "Block" style uses
 // indentation, and "flow" style uses braces and brackets. A "collection" is a map or a list. A "leaf" is a

@@ -1,4 +1,4 @@
-import type { Path } from '../json.ts'
+import type { Path } from '../../json.ts'
 import type { YamlNode } from './nodes.ts'
 
 /** A key or list item in a YAML text. */

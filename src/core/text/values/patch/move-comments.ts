@@ -1,10 +1,10 @@
-import type { JsonObject, Path } from '../json.ts'
+import type { JsonObject, Path } from '../../json.ts'
 import type { TextReplacement } from './edit-children.ts'
 import { findMovedValues, isPlausibleMove, type MovedValue } from './moved-values.ts'
-import { findChildrenAlongPath, findSourceLine, findYamlNode } from './nodes.ts'
-import { type YamlComment, type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
+import { findChildrenAlongPath, findSourceLine, findYamlNode } from '../syntax/nodes.ts'
+import { type YamlComment, type ValuesDocument, parseValuesDocumentCached } from '../read-document.ts'
 import { createLineRemoval, spliceDocument } from './splice-document.ts'
-import { isSameJson, formatPath, getAtPath } from './tree.ts'
+import { isSameJson, formatPath, getAtPath } from '../tree.ts'
 
 // When an edit moves a value to another path, for example in an upgrade, this file moves its comments with
 // it: the comments above its keys, and the comment at the end of its line.

@@ -1,4 +1,4 @@
-import { parseJson } from '../json.ts'
+import { parseJson } from '../../json.ts'
 import type { TolerantValueKind } from './tolerant-tree.ts'
 
 // Finds the key, the value and the comment on one line of YAML that may be incomplete. Each function gets the

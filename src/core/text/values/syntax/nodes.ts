@@ -1,5 +1,5 @@
-import type { Path } from '../json.ts'
-import { memoizePerObject } from '../memoize-per-object.ts'
+import type { Path } from '../../json.ts'
+import { memoizePerObject } from '../../memoize-per-object.ts'
 
 // The syntax tree of a YAML text, with the offsets that we need to edit it in place, and helpers to navigate
 // it.

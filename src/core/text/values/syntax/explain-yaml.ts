@@ -1,6 +1,6 @@
 import type { YAMLException } from 'js-yaml'
-import { t } from '../../../i18n/index.ts'
-import { limitMessages } from './limits.ts'
+import { t } from '../../../../i18n/index.ts'
+import { limitMessages } from '../limits.ts'
 import { findYamlMistake, type YamlMistake } from './mistakes.ts'
 
 // Rewrites the error messages of the YAML parser as sentences that a user can act on.
