@@ -4,7 +4,7 @@ import {
   mentionsInapplicableSetting,
   omitEtcdSettingsForControlPlaneFault,
 } from './adapt-setting.ts'
-import { buildCommandContext, resolvePlaceholdersForCause } from './build-command-context.ts'
+import { buildCommandContext, resolvePlaceholdersForCause } from './commands/build-command-context.ts'
 import {
   type AllowedRepairSteps,
   type CauseInvestigation,
@@ -13,7 +13,7 @@ import {
   keepStepsSafeWithoutProof,
 } from './cause-proof.ts'
 import { type ValuesFileFacts, listSettingsOfCause } from './causes/file-facts.ts'
-import type { CommandContext } from './command-context.ts'
+import type { CommandContext } from './commands/command-context.ts'
 import { type FailedNode, findFailedNode, hasUnreadyReplica } from './node-failure.ts'
 import { buildSettingAtFault, type SettingAtFault } from './setting.ts'
 import type { RepairStep } from './symptoms/symptom.ts'

@@ -6,9 +6,9 @@ import type { ObservedProblem, OutputWithClusters } from './causes/problems.ts'
 import { vclusterConnectContextPattern, type VirtualCluster } from './evidence/clusters.ts'
 import type { ParsedOutput } from './evidence/evidence.ts'
 import type { SubjectOfLine } from './evidence/subject.ts'
-import { identifyInstaller } from './identify-installer.ts'
+import { identifyInstaller } from './commands/identify-installer.ts'
 import type { DiagnosisInput } from './input.ts'
-import { unknownNameWords } from './template-words.ts'
+import { unknownNameWords } from './commands/template-words.ts'
 
 // Works out which virtual cluster an error in pasted output belongs to, and compares it with the release that
 // the user asks about. In this file, `cluster` always means a virtual cluster.

@@ -15,4 +15,4 @@ export { detectDeploymentModeFromValues } from '../core/cluster/topology/without
 export type { Excerpt } from './excerpt.ts'
 export type { DiagnosisInput } from './input.ts'
 export type { SettingAtFault } from './setting.ts'
-export type { FormattedInstruction } from './steps.ts'
+export type { FormattedInstruction } from './commands/steps.ts'

@@ -6,7 +6,7 @@ import { replicaCountPaths } from './adapt-setting.ts'
 import type { ProblemInvestigation } from './case.ts'
 import { mayBeInNamespace, type VirtualCluster } from './evidence/clusters.ts'
 import type { PastedObject } from './evidence/evidence.ts'
-import type { FormattedInstruction } from './steps.ts'
+import type { FormattedInstruction } from './commands/steps.ts'
 
 // Recognises in pasted output that a highly available virtual cluster has lost a node or a replica. A replica
 // is a pod of the control plane or of etcd.

@@ -2,11 +2,11 @@ import { t } from '../i18n/index.ts'
 import { defects } from '../core/chart/facts/defects.ts'
 import type { Cause, Symptom } from './symptoms/symptom.ts'
 import type { ProblemInvestigation, ProofGaps } from './case.ts'
-import type { PlaceholderValues } from './command-placeholders.ts'
+import type { PlaceholderValues } from './commands/command-placeholders.ts'
 import type { DiagnosisInput } from './input.ts'
 import { findCurrentPathsOfKey } from './setting.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
-import { showLogPseudoCommand } from './template-words.ts'
+import { showLogPseudoCommand } from './commands/template-words.ts'
 import { type CauseReport, isMembershipUnclear, listWhichClusterRemarks } from './which-cluster-remarks.ts'
 
 // Writes the remarks that accompany a diagnosis of pasted text, such as which output would prove more, or

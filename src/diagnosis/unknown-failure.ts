@@ -8,7 +8,7 @@ import type { SeenSymptom, InconclusiveDiagnosis, UnknownMessage } from './diagn
 import { maskSecrets, maskEscapedYaml } from './mask-secrets.ts'
 import { extractInnermostMessage } from './causes/failures.ts'
 import { describeOrigin, findVclusterMessage, type KnownMessage } from './causes/known-messages.ts'
-import { suggestNextCommand } from './next-output.ts'
+import { suggestNextCommand } from './commands/next-output.ts'
 import { formatOtherClusterWarning } from './notes.ts'
 import { findSettingSharingName } from './mentioned-setting.ts'
 import { buildSettingAtFault, type SettingAtFault, findSettingInMessage } from './setting.ts'

@@ -1,6 +1,6 @@
 import { combineAlternatives } from './regexp-parts.ts'
 import type { Cause, RepairStep } from './symptoms/symptom.ts'
-import { applyValuesPseudoCommand, releaseNamePlaceholderPattern } from './template-words.ts'
+import { applyValuesPseudoCommand, releaseNamePlaceholderPattern } from './commands/template-words.ts'
 
 // Many error messages could come from any Kubernetes cluster. This file detects advice in the symptom tables
 // that assumes a virtual cluster, so that a diagnosis can mark it as conditional.

@@ -1,10 +1,10 @@
 import { formatInlineCommand } from '../core/text/shell/command.ts'
 import { t } from '../i18n/index.ts'
 import type { ProblemInvestigation, ProofGaps } from './case.ts'
-import type { PlaceholderValues } from './command-placeholders.ts'
-import { containsCommandOutput } from './known-output.ts'
+import type { PlaceholderValues } from './commands/command-placeholders.ts'
+import { containsCommandOutput } from './commands/known-output.ts'
 import type { Cause, LogSource } from './symptoms/symptom.ts'
-import { hasKnownPodName } from './template-words.ts'
+import { hasKnownPodName } from './commands/template-words.ts'
 
 // An error in pasted text can come from the host cluster or from a virtual cluster. This file writes the
 // remarks that say which it is, or that ask for the output that would tell.

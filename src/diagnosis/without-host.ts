@@ -4,7 +4,7 @@ import { type LikelyCause, createFallbackCause } from './causes/likely-causes.ts
 import type { ObservedProblem } from './causes/problems.ts'
 import type { SubjectOfLine } from './evidence/subject.ts'
 import { combineAlternatives } from './regexp-parts.ts'
-import { releaseNamePlaceholderPattern, showLogPseudoCommand } from './template-words.ts'
+import { releaseNamePlaceholderPattern, showLogPseudoCommand } from './commands/template-words.ts'
 
 // The symptom tables, which list the causes of known errors, assume a host cluster. This file adapts the
 // causes and their command templates to the deployment modes that have none: Standalone and the Docker

@@ -7,7 +7,8 @@ import { symptoms } from './index.ts'
 
 /** The symptoms below a comment that names a public source: `// Source: vcluster issue 1179.` */
 const withSource = new Set(
-  readdirSync(import.meta.dirname)
+  readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts'))
     .map((name) => readFileSync(join(import.meta.dirname, name), 'utf8'))
     .flatMap((text) => [...text.matchAll(/\/\/ .*Source: \S.*\n(?: *\/\/.*\n)* *\{\n *id: '([^']+)'/g)])
     .map(([, id]) => id),
