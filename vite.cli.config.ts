@@ -30,8 +30,8 @@ const layers = [
     name: 'cli-common',
     modules: [
       'cli/batch',
-      'cli/charts',
-      'cli/remarks',
+      'cli/input/charts',
+      'cli/input/remarks',
       'cli/options/common',
       'cli/options/define-command',
       'cli/secrets/hide-secrets',

@@ -1,4 +1,4 @@
-import { documentedRules } from '../../src/cli/documented-rules.ts'
-import { summariseRule } from '../../src/cli/summarise-rule.ts'
+import { documentedRules } from '../../src/cli/explain/documented-rules.ts'
+import { summariseRule } from '../../src/cli/explain/summarise-rule.ts'
 
 process.stdout.write(JSON.stringify(await Promise.all(documentedRules.map(summariseRule))))

@@ -12,7 +12,7 @@ export const ruleSummaries: Plugin = {
   name: 'rule-summaries',
   enforce: 'pre',
   load: {
-    filter: { id: /\/src\/cli\/summarise-rule\.ts$/ },
+    filter: { id: /\/src\/cli\/explain\/summarise-rule\.ts$/ },
     handler() {
       const json = execFileSync(process.execPath, ['--import', 'tsx', printer], { encoding: 'utf8' })
       return `const all = JSON.parse(${JSON.stringify(json)})

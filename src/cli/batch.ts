@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os'
 import { type BatchJob, type Io } from './command.ts'
 import { WorkerPool } from './worker-pool.ts'
-import { readLines } from './read-input.ts'
-import { warnIfVersionUnverified } from './built-in-charts.ts'
+import { readLines } from './input/read-input.ts'
+import { warnIfVersionUnverified } from './input/built-in-charts.ts'
 import { getChartsFolder } from './options/charts-scope.ts'
 
 // Runs `--batch`: reads one request as JSON from each line of standard input, and prints one answer for each.

@@ -4,7 +4,7 @@ import { portableRenderEncoders } from '../core/text/go/encodings.ts'
 import { type RejectedValues, createYamlLocator } from '../core/index.ts'
 import { nodeJsEncodings } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
-import { readLines } from './read-input.ts'
+import { readLines } from './input/read-input.ts'
 
 async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
   const all: T[] = []

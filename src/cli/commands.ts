@@ -46,7 +46,7 @@ export const commands: readonly ListedCommand[] = [
   {
     name: 'diagnose',
     summary: 'find the cause of an error, and how to repair it',
-    load: async () => (await import('./diagnose.ts')).diagnoseCommand,
+    load: async () => (await import('./diagnose/diagnose.ts')).diagnoseCommand,
   },
   {
     name: 'cluster',
@@ -61,12 +61,12 @@ export const commands: readonly ListedCommand[] = [
   {
     name: 'rules',
     summary: 'list all lint rules',
-    load: async () => (await import('./rules.ts')).rulesCommand,
+    load: async () => (await import('./explain/rules.ts')).rulesCommand,
   },
   {
     name: 'explain',
     summary: 'explain a rule or a setting, or find settings by words',
-    load: async () => (await import('./explain.ts')).explainCommand,
+    load: async () => (await import('./explain/explain.ts')).explainCommand,
   },
   {
     name: 'link',

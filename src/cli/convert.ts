@@ -16,16 +16,16 @@ import {
   dumpValuesYaml,
   setHeaderVersion,
 } from '../core/index.ts'
-import { describeHowToFetch } from './built-in-charts.ts'
+import { describeHowToFetch } from './input/built-in-charts.ts'
 import { printUnredacted, type ReadingIo } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { toPrintableLine } from './safe-text.ts'
-import { loadChartOption, chooseImportTarget } from './charts.ts'
+import { loadChartOption, chooseImportTarget } from './input/charts.ts'
 import { chartsOption } from './options/common.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
-import { readPathOrText } from './read-input.ts'
-import { dropMissingChartVersion } from './import-values.ts'
+import { readPathOrText } from './input/read-input.ts'
+import { dropMissingChartVersion } from './input/import-values.ts'
 
 // The command `convert`. It extracts the values from almost any file that installs vCluster, and prints them
 // as a values file for a target chart version.

@@ -37,7 +37,7 @@ export const plan: typeof Api.plan = (from, to, options) =>
   runLibraryCall(options, async (secrets) => {
     const { planChange } = await import('./operations/plan.ts')
     const { planOptions } = await import('./plan/options.ts')
-    const { assertNotChartPath } = await import('./charts.ts')
+    const { assertNotChartPath } = await import('./input/charts.ts')
     // The command `plan` also takes the path of a chart, but the library takes only a version.
     assertNotChartPath(options?.chart)
     const valuesFiles = { from: [toMemoryFile('from', from)], to: [toMemoryFile('to', to)] }
@@ -62,7 +62,7 @@ export const whatif: typeof Api.whatif = (values, options) =>
 export const diagnose: typeof Api.diagnose = (text, { values, ...options } = {}) =>
   runLibraryCall(options, async (secrets) => {
     const { diagnoseOptions, runDiagnosis } = await import('./operations/diagnose.ts')
-    const { toPublicDiagnosis } = await import('./diagnosis-report.ts')
+    const { toPublicDiagnosis } = await import('./diagnose/diagnosis-report.ts')
     const valuesFiles = values === undefined ? undefined : toValuesFiles(values)
     const input = {
       ...toOptionsWithTeamFile(diagnoseOptions, options),

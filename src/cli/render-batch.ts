@@ -11,7 +11,7 @@ import {
 import type { Rendered } from './api.d.ts'
 import { nodeJsEncodings, helmTemplateDefaults } from './command.ts'
 import { answerJsonLines, type BatchLineError } from './batch-lines.ts'
-import { describeUnknownChart, loadChartVersion } from './built-in-charts.ts'
+import { describeUnknownChart, loadChartVersion } from './input/built-in-charts.ts'
 
 // `render --batch`: each line of JSON has values and a chart version, and is answered with the objects that
 // Helm would create. `link --batch` uses the same request fields and errors.

@@ -2,8 +2,8 @@ import type { ImportedRelease } from '../core/exchange/import/index.ts'
 import { explainTemplateError, removePlaceholders, type RenderedValues, renderValues } from '../core/index.ts'
 import type { ReadingIo } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
-import type { LoadedRelease } from './load-release.ts'
-import { printRemarksAndGetRelease } from './print-remarks.ts'
+import type { LoadedRelease } from './input/load-release.ts'
+import { printRemarksAndGetRelease } from './input/print-remarks.ts'
 import { UsageError } from './usage-error.ts'
 
 // Renders the manifests of the release that a command has loaded from its files and options.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { helmTemplateDefaults } from './command.ts'
-import { loadRelease } from './load-release.ts'
-import { loadTeamFile } from './team-file.ts'
+import { loadRelease } from './input/load-release.ts'
+import { loadTeamFile } from './input/team-file.ts'
 
 const io = { err: () => {} }
 

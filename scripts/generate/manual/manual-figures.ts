@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { documentedRules } from '../../../src/cli/documented-rules.ts'
+import { documentedRules } from '../../../src/cli/explain/documented-rules.ts'
 import type { Recording } from '../../../src/core/checks/kubernetes/recorded/cases.fixture.ts'
 import { findCorpusFiles, readCases } from '../../test/read-cases.ts'
 

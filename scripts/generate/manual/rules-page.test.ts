@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { documentedRules } from '../../../src/cli/documented-rules.ts'
+import { documentedRules } from '../../../src/cli/explain/documented-rules.ts'
 import { rulesPage, rulesPageFile } from './rules-page.ts'
 
 test('docs/rules.md is up to date', () => {

@@ -1,4 +1,4 @@
-import { type DocumentedRule, documentedRules } from '../../../src/cli/documented-rules.ts'
+import { type DocumentedRule, documentedRules } from '../../../src/cli/explain/documented-rules.ts'
 
 export const rulesPageFile = new URL('../../../docs/rules.md', import.meta.url)
 

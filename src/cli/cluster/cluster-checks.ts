@@ -4,9 +4,9 @@ import type { Io } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import { checkValues } from '../lint/check-values.ts'
 import { formatColumns } from '../safe-text.ts'
-import { loadRelease } from '../load-release.ts'
+import { loadRelease } from '../input/load-release.ts'
 import type { ConfigurationOptionValues } from '../options/common.ts'
-import { printRemarksAndGetRelease } from '../print-remarks.ts'
+import { printRemarksAndGetRelease } from '../input/print-remarks.ts'
 import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 
 // The part of `cluster -f VALUES` that checks whether the host cluster has what the values need, such as a

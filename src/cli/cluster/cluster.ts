@@ -4,7 +4,7 @@ import { type ExitCode, type Io, printUnredacted, type ProgramOutput } from '../
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 import { describeFacts } from './describe-facts.ts'
 import { checkHostRequirements, formatHostCheckResults } from './cluster-checks.ts'
-import { hasFacts, readHostFactFiles, parseHostFacts, virtualClusterAdvice } from '../host-files.ts'
+import { hasFacts, readHostFactFiles, parseHostFacts, virtualClusterAdvice } from '../input/host-files.ts'
 import { toLogSafeJson, toLogSafeText } from '../safe-text.ts'
 import { defineConfigurationOptions, defineOutputOption } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'

@@ -24,15 +24,15 @@ import {
   createEnumSchema,
 } from '../../core/text/requests/fields.ts'
 import { resolveVersion } from '../../core/chart/releases/resolve-version.ts'
-import { chooseImportTarget } from '../charts.ts'
+import { chooseImportTarget } from '../input/charts.ts'
 import { answerJsonLines, type BatchLineError } from '../batch-lines.ts'
-import { dropMissingChartVersion } from '../import-values.ts'
+import { dropMissingChartVersion } from '../input/import-values.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { checkValues } from './check-values.ts'
 import { toFindingsJson } from './findings-json.ts'
 import { toStoredPurpose } from './config-without-values.ts'
 import { allowedChoices } from '../options/common.ts'
-import { describeUnknownChart, stripVersionPrefix, loadChartVersion } from '../built-in-charts.ts'
+import { describeUnknownChart, stripVersionPrefix, loadChartVersion } from '../input/built-in-charts.ts'
 
 // `lint --batch`: each line of JSON describes one configuration, and is answered with its findings.
 

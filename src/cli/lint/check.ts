@@ -1,11 +1,11 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { defaultConfig } from '../../core/index.ts'
 import type { ReadingIo } from '../command.ts'
-import { listFileRemarks } from '../remarks.ts'
-import { addTeamDefaults } from '../team-options.ts'
-import { loadTeamFile, type TeamFile } from '../team-file.ts'
+import { listFileRemarks } from '../input/remarks.ts'
+import { addTeamDefaults } from '../input/team-options.ts'
+import { loadTeamFile, type TeamFile } from '../input/team-file.ts'
 import type { NamedFile } from '../../repositories/index.ts'
-import type { HostFactsLoader } from '../host-files.ts'
+import type { HostFactsLoader } from '../input/host-files.ts'
 import { type TeamAndValuesFiles, checkValues } from './check-values.ts'
 import { type ConfigWithoutValues, buildConfigWithoutValues } from './config-without-values.ts'
 import type { LintTarget } from './folder-targets.ts'
@@ -16,9 +16,9 @@ import {
   type LoadedRelease,
   type ReleaseInput,
   emptyValuesFile,
-} from '../load-release.ts'
+} from '../input/load-release.ts'
 import type { LintInput } from './options.ts'
-import { printRemarks } from '../print-remarks.ts'
+import { printRemarks } from '../input/print-remarks.ts'
 import type { FixInputs } from './compute-safe-fixes.ts'
 import type { CheckedConfiguration } from './report-findings.ts'
 

@@ -7,7 +7,7 @@ import {
 } from '../../core/index.ts'
 import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/index.ts'
 import { UsageError } from '../usage-error.ts'
-import type { LoadedRelease } from '../load-release.ts'
+import type { LoadedRelease } from '../input/load-release.ts'
 import type { HostOptionValues } from '../options/common.ts'
 
 // Turns options such as `--upgrade`, `--nodes` and `--purpose` into the parts of a configuration that a

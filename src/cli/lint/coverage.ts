@@ -1,8 +1,8 @@
 import type { TeamConfig } from '../../core/checks/team/index.ts'
 import type { Finding } from '../../core/index.ts'
 import { countFileOutcomes, type ImportProblem, type FileOutcome } from '../../repositories/index.ts'
-import { fileRules, getRuleFields } from '../documented-rules.ts'
-import { applyTeamPolicyToFindings } from '../team-file.ts'
+import { fileRules, getRuleFields } from '../explain/documented-rules.ts'
+import { applyTeamPolicyToFindings } from '../input/team-file.ts'
 import { locateFindings, type LocatedFinding } from './locate.ts'
 
 // When `lint` checks a folder, it also says what it could not check. A gap is a part of the repository that

@@ -1,10 +1,10 @@
 import { type ImportResult, importFileText } from '../../core/exchange/import/index.ts'
 import { importIfAboutVcluster, type NamedFile } from '../../repositories/index.ts'
 import { type NamedText, type PathOrText, type ReadingIo } from '../command.ts'
-import { readFolder, readSiblingFile } from '../read-files.ts'
+import { readFolder, readSiblingFile } from '../input/read-files.ts'
 import type { Coverage } from './coverage.ts'
 import type { LintTarget, LintTargets } from './folder-targets.ts'
-import { readPathOrText } from '../read-input.ts'
+import { readPathOrText } from '../input/read-input.ts'
 
 // Finds the virtual clusters that `lint` has to check, its targets, in the files and folders on the command
 // line.

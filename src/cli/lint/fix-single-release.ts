@@ -1,6 +1,6 @@
 import type { ExitCode, Io } from '../command.ts'
-import { emptyValuesFile } from '../load-release.ts'
-import { getInputName } from '../read-input.ts'
+import { emptyValuesFile } from '../input/load-release.ts'
+import { getInputName } from '../input/read-input.ts'
 import { type LintedRelease, checkRelease, type LintRequest } from './check.ts'
 import { fixValuesFile } from './fix-values-file.ts'
 import { getLintExitCode, type ReportOptions } from './options.ts'

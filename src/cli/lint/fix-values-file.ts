@@ -19,8 +19,8 @@ import {
 import { formatLintReport } from './report.ts'
 import type { CheckedConfiguration, FindingFilterOptions } from './report-findings.ts'
 import { runRulesHidingAssumedNamespace } from './assumed-namespace.ts'
-import type { LoadedRelease } from '../load-release.ts'
-import { chooseImportTarget } from '../charts.ts'
+import type { LoadedRelease } from '../input/load-release.ts'
+import { chooseImportTarget } from '../input/charts.ts'
 import { getLintExitCode, type ReportOptions } from './options.ts'
 
 // `lint --fix` for a single file. It applies the safe fixes, prints the result or saves it (`--write`), and

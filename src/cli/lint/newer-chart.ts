@@ -1,6 +1,6 @@
 import { fileRuleIds } from '../../core/checks/team/index.ts'
 import type { Finding } from '../../core/index.ts'
-import { describeHowToFetch } from '../built-in-charts.ts'
+import { describeHowToFetch } from '../input/built-in-charts.ts'
 
 /** These notes are always printed, because a report without them would look as if everything had passed. */
 export const isAboutNewerChart = ({ rule }: Finding): boolean =>

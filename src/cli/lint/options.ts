@@ -1,6 +1,6 @@
 import { defaultConfig, type Finding, type Severity } from '../../core/index.ts'
 import type { PathOrText, OptionsWithInlineFiles } from '../command.ts'
-import type { HostFactsLoader } from '../host-files.ts'
+import type { HostFactsLoader } from '../input/host-files.ts'
 import type { KnownSecrets } from '../secrets/known-secrets.ts'
 import {
   batchOption,

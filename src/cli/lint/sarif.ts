@@ -1,7 +1,7 @@
 import { version } from '../../../package.json'
 import type { Finding, Severity } from '../../core/index.ts'
 import { toLogSafeJson } from '../safe-text.ts'
-import { describeRuleVersions, documentedRules, formatManualReference } from '../documented-rules.ts'
+import { describeRuleVersions, documentedRules, formatManualReference } from '../explain/documented-rules.ts'
 import type { LocatedFinding } from './locate.ts'
 
 const jsonIndent = 2

@@ -1,6 +1,6 @@
 import { type Finding, getAtPath, groupItems, parseMinorNumber, type Path } from '../../core/index.ts'
-import { documentedRules, fileRules, getRuleFields } from '../documented-rules.ts'
-import { applyTeamPolicyToFindings } from '../team-file.ts'
+import { documentedRules, fileRules, getRuleFields } from '../explain/documented-rules.ts'
+import { applyTeamPolicyToFindings } from '../input/team-file.ts'
 import { sortErrorsFirst } from './check-values.ts'
 import type { LintedRelease } from './check.ts'
 import type { LintTarget } from './folder-targets.ts'

@@ -5,7 +5,7 @@ import {
   type Severity,
   type OptionalFactId,
 } from '../../core/index.ts'
-import { fileRules } from '../documented-rules.ts'
+import { fileRules } from '../explain/documented-rules.ts'
 import { toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { type Coverage, describeCoverage } from './coverage.ts'
 import type { LocatedFinding } from './locate.ts'

@@ -8,7 +8,7 @@ import {
 } from '../../core/checks/language/index.ts'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { findValuesBlock } from './values-block.ts'
-import { loadChartVersion } from '../built-in-charts.ts'
+import { loadChartVersion } from '../input/built-in-charts.ts'
 
 // Completion and hover for the language server. The core answers for a plain values file, so values inside a
 // HelmRelease or Application are cut out and unindented first, and the answer is shifted back.

@@ -1,6 +1,6 @@
 import type { CallToolResult } from '@modelcontextprotocol/sdk/types.js'
-import { assertNotChartPath } from '../charts.ts'
-import { formatDiagnosis } from '../diagnosis-text.ts'
+import { assertNotChartPath } from '../input/charts.ts'
+import { formatDiagnosis } from '../diagnose/diagnosis-text.ts'
 import { lintOptions } from '../lint/options.ts'
 import { runDiagnosis } from '../operations/diagnose.ts'
 import { explainTopic } from '../operations/explain.ts'

@@ -10,16 +10,21 @@ import {
   createCliDeriveOptions,
   type OptionsWithInlineFiles,
 } from '../command.ts'
-import { loadHostFactsAndPrintSummary } from '../host-files.ts'
-import { type LoadedRelease, loadRelease, chooseInstaller, getExplicitReleaseNames } from '../load-release.ts'
+import { loadHostFactsAndPrintSummary } from '../input/host-files.ts'
+import {
+  type LoadedRelease,
+  loadRelease,
+  chooseInstaller,
+  getExplicitReleaseNames,
+} from '../input/load-release.ts'
 import { hostFactFilesOption, defineInstallerOption, valuesOptions } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
-import { loadTeamFile } from '../team-file.ts'
+import { loadTeamFile } from '../input/team-file.ts'
 import { UsageError } from '../usage-error.ts'
-import type { DiagnosisReport } from '../diagnosis-report.ts'
+import type { DiagnosisReport } from '../diagnose/diagnosis-report.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
-import { readPathOrText, getInputName } from '../read-input.ts'
-import { printRemarksAndGetRelease } from '../print-remarks.ts'
+import { readPathOrText, getInputName } from '../input/read-input.ts'
+import { printRemarksAndGetRelease } from '../input/print-remarks.ts'
 import { createSettingLookup } from './setting-lookup.ts'
 
 // The work behind `diagnose`, shared by the command, the library and the MCP server. It reads the pasted

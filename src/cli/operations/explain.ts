@@ -1,6 +1,6 @@
 import { resolveRuleId, defaultConfig, findSimilarName } from '../../core/index.ts'
-import { type DocumentedRule, documentedRules, formatManualReference } from '../documented-rules.ts'
-import { summariseRule } from '../summarise-rule.ts'
+import { type DocumentedRule, documentedRules, formatManualReference } from '../explain/documented-rules.ts'
+import { summariseRule } from '../explain/summarise-rule.ts'
 import { UsageError } from '../usage-error.ts'
 
 // The work behind `explain`: it decides whether the words are a rule, a setting or a question, and explains
@@ -33,7 +33,7 @@ export async function explainTopic(words: readonly string[], chart = defaultConf
   if (ruleForQuestion) return explainRule(ruleForQuestion)
 
   // Load the search only now: it brings all steps and help texts with it, which rules do not need.
-  const { explainSettings } = await import('../explain-settings.ts')
+  const { explainSettings } = await import('../explain/explain-settings.ts')
   return explainSettings(text.trim(), chart)
 }
 

@@ -1,7 +1,7 @@
 import type { Json } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
 import { type PathOrText, type ReadingIo } from '../command.ts'
-import { createHostFactsLoader } from '../host-files.ts'
+import { createHostFactsLoader } from '../input/host-files.ts'
 import { type LintedRelease, checkRelease, checkTarget, type LintRequest } from '../lint/check.ts'
 import { type Coverage, listGapFindings } from '../lint/coverage.ts'
 import { findTargets } from '../lint/find-targets.ts'
@@ -10,10 +10,10 @@ import { formatLintReport, buildJsonReport } from '../lint/report.ts'
 import { addSharedHostFindings } from '../lint/shared-host.ts'
 import type { LintTargets } from '../lint/folder-targets.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
-import { isTeamFile, type TeamFile, loadTeamFile } from '../team-file.ts'
+import { isTeamFile, type TeamFile, loadTeamFile } from '../input/team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
-import { getInputName } from '../read-input.ts'
+import { getInputName } from '../input/read-input.ts'
 
 // The work behind `lint`, shared by the command, the library, the language server and the MCP server. There
 // are two ways to name what is checked:

@@ -7,9 +7,9 @@ import {
   type ClustersAssessment,
 } from '../../repositories/index.ts'
 import { type PathOrText, type ReadingIo, nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
-import { readNamedFiles } from '../read-files.ts'
+import { readNamedFiles } from '../input/read-files.ts'
 import { UsageError } from '../usage-error.ts'
-import { getInputName } from '../read-input.ts'
+import { getInputName } from '../input/read-input.ts'
 
 // The work behind `plan FOLDER`: the next safe upgrade of every virtual cluster in a repository or on a host
 // cluster.

@@ -11,7 +11,7 @@ import { describeChangedValue } from '../plan/repositories-report.ts'
 import { toPrintableLine } from '../safe-text.ts'
 import { UsageError } from '../usage-error.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
-import { stripVersionPrefix } from '../built-in-charts.ts'
+import { stripVersionPrefix } from '../input/built-in-charts.ts'
 import { describeVersionsFromComments } from '../plan/header-comments.ts'
 import { getChartMinor } from '../../core/cluster/changes/index.ts'
 

@@ -1,11 +1,11 @@
 import { type Finding, isPathPrefix } from '../../core/index.ts'
 import type { SettingAtFault } from '../../diagnosis/index.ts'
-import type { DiagnosisReport } from '../diagnosis-report.ts'
+import type { DiagnosisReport } from '../diagnose/diagnosis-report.ts'
 import { checkValues } from '../lint/check-values.ts'
 import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
-import type { LoadedRelease } from '../load-release.ts'
-import type { TeamFile } from '../team-file.ts'
-import { addTeamDefaults } from '../team-options.ts'
+import type { LoadedRelease } from '../input/load-release.ts'
+import type { TeamFile } from '../input/team-file.ts'
+import { addTeamDefaults } from '../input/team-options.ts'
 
 // The command `diagnose` can name the setting that causes an error. This file looks that setting up in the
 // user's values files: where it is set, and what the command `lint` says about it.

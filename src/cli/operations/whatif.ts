@@ -14,9 +14,9 @@ import {
   type Config,
 } from '../../core/index.ts'
 import type { ReadingIo } from '../command.ts'
-import { loadHostFactsAndPrintSummary } from '../host-files.ts'
-import { type LoadedRelease, loadRelease, getExplicitReleaseNames } from '../load-release.ts'
-import { loadTeamFile } from '../team-file.ts'
+import { loadHostFactsAndPrintSummary } from '../input/host-files.ts'
+import { type LoadedRelease, loadRelease, getExplicitReleaseNames } from '../input/load-release.ts'
+import { loadTeamFile } from '../input/team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import { type MachinesReport, buildMachinesReport } from '../whatif/machines.ts'
 import { readNodeFailure } from '../whatif/node-failure.ts'
@@ -26,7 +26,7 @@ import { type RunningClustersReport, buildRunningClustersReport } from '../whati
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { renderRelease } from '../render-release.ts'
 import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
-import { addTeamDefaults } from '../team-options.ts'
+import { addTeamDefaults } from '../input/team-options.ts'
 
 // The work behind `whatif`, shared by the command, the library and the MCP server. It simulates pods on the
 // nodes of a host cluster, machines for Standalone and Docker, or the virtual clusters that host facts list.

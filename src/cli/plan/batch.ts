@@ -19,7 +19,7 @@ import {
 import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 import { answerJsonLines } from '../batch-lines.ts'
 import { toEffectJson } from './json.ts'
-import { describeUnknownChart, stripVersionPrefix, loadChartVersion } from '../built-in-charts.ts'
+import { describeUnknownChart, stripVersionPrefix, loadChartVersion } from '../input/built-in-charts.ts'
 
 // `plan --batch`: each line of JSON describes one change, and is answered with its effects.
 

@@ -31,8 +31,8 @@ import {
   readInstallerInputs,
 } from './installer-change.ts'
 import { buildSaveValuesBlocks } from './save-files.ts'
-import { getInputName } from '../read-input.ts'
-import { describeHowToFetch } from '../built-in-charts.ts'
+import { getInputName } from '../input/read-input.ts'
+import { describeHowToFetch } from '../input/built-in-charts.ts'
 
 // Plans one change for `plan --from FILE --to FILE`: it works out the effects and the steps. The input is a
 // `LoadedChange`, which has what was read from the files and the options:

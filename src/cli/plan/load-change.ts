@@ -10,8 +10,8 @@ import {
   getSupportStatus,
 } from '../../core/index.ts'
 import { type ReadingIo, createCliDeriveOptions } from '../command.ts'
-import { applyHelmSetOptions } from '../set-values.ts'
-import { loadTeamFile } from '../team-file.ts'
+import { applyHelmSetOptions } from '../input/set-values.ts'
+import { loadTeamFile } from '../input/team-file.ts'
 import { type PlanChangeOptions, normaliseChartOptions } from './options.ts'
 import { loadReleaseEnvironment, type ReleaseEnvironment } from './release-environment.ts'
 import {
@@ -24,8 +24,8 @@ import {
   readRunningSide,
   readSide,
 } from './sides.ts'
-import { getInputName } from '../read-input.ts'
-import { addTeamDefaults } from '../team-options.ts'
+import { getInputName } from '../input/read-input.ts'
+import { addTeamDefaults } from '../input/team-options.ts'
 import {
   dropOverruledHeaderComments,
   type VersionsFromComments,

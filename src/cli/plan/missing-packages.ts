@@ -1,5 +1,5 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import { describeHowToFetch } from '../built-in-charts.ts'
+import { describeHowToFetch } from '../input/built-in-charts.ts'
 
 /** Names each newer version that these releases state and whose package we lack, and says how to fetch it. */
 export function describeMissingPackages(releases: readonly ImportedRelease[]): readonly string[] {

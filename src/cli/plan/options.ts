@@ -12,7 +12,11 @@ import {
   chartsOption,
 } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
-import { describeUnknownChart, stripVersionPrefix, warnIfVersionUnverified } from '../built-in-charts.ts'
+import {
+  describeUnknownChart,
+  stripVersionPrefix,
+  warnIfVersionUnverified,
+} from '../input/built-in-charts.ts'
 import { resolveVersion } from '../../core/chart/releases/resolve-version.ts'
 
 // Declares the options of the command `plan`, which plans a change of a running virtual cluster, and checks

@@ -2,15 +2,15 @@ import { truncateToCommentLimit } from '../../repositories/index.ts'
 import { runBatch } from '../batch.ts'
 import { type ExitCode, type Io, printUnredacted } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
-import { loadHostFactsAndPrintSummary } from '../host-files.ts'
-import { readNamedFiles } from '../read-files.ts'
+import { loadHostFactsAndPrintSummary } from '../input/host-files.ts'
+import { readNamedFiles } from '../input/read-files.ts'
 import { formatClustersReport } from './clusters-report.ts'
 import { formatRepositoriesReport } from './repositories-report.ts'
 import { planClusters } from '../operations/plan-clusters.ts'
 import { planRepositories } from '../operations/plan-repositories.ts'
 import { planChange, createFileForUpgradeStep } from '../operations/plan.ts'
 import { toLogSafeJson } from '../safe-text.ts'
-import { loadTeamFile } from '../team-file.ts'
+import { loadTeamFile } from '../input/team-file.ts'
 import { formatPlan } from './report.ts'
 import {
   assertChartVersionSupported,
@@ -20,7 +20,7 @@ import {
 } from './options.ts'
 import { toFlag } from '../options/table.ts'
 import { defineCommand } from '../options/define-command.ts'
-import { printEffectiveTeamSettings } from '../team-options.ts'
+import { printEffectiveTeamSettings } from '../input/team-options.ts'
 
 const usage = `Shows what a change does to a running virtual cluster, and the steps to apply it; or the next upgrade of many.
 

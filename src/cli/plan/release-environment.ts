@@ -13,8 +13,8 @@ import {
 import { renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
 import { type ReadingIo, nodeJsEncodings } from '../command.ts'
 import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
-import { loadHostFactsAndPrintSummary } from '../host-files.ts'
-import { chooseInstaller } from '../load-release.ts'
+import { loadHostFactsAndPrintSummary } from '../input/host-files.ts'
+import { chooseInstaller } from '../input/load-release.ts'
 import type { PlanChangeOptions } from './options.ts'
 import { type PlanSide, resolveRelease } from './sides.ts'
 

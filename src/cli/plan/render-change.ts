@@ -6,7 +6,7 @@ import {
   type PlanReportWarning,
   renderReleaseWithExactChart,
 } from '../../core/operate/plan/plan.ts'
-import { loadChartVersion } from '../built-in-charts.ts'
+import { loadChartVersion } from '../input/built-in-charts.ts'
 import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 
 // Renders a release before and after a change, and finds the errors and warnings that the change adds.

@@ -8,12 +8,12 @@ import {
 } from '../../core/index.ts'
 import { type ImportedRelease, importFilesAsRelease } from '../../core/exchange/import/index.ts'
 import { type NamedText, type PathOrText, type ReadingIo } from '../command.ts'
-import { addDependencyVersions } from '../read-files.ts'
+import { addDependencyVersions } from '../input/read-files.ts'
 import { UsageError } from '../usage-error.ts'
 import type { PlanChangeOptions } from './options.ts'
-import { readPathOrText } from '../read-input.ts'
-import { loadChartVersionOrThrow } from '../built-in-charts.ts'
-import { printRemarksAndGetRelease } from '../print-remarks.ts'
+import { readPathOrText } from '../input/read-input.ts'
+import { loadChartVersionOrThrow } from '../input/built-in-charts.ts'
+import { printRemarksAndGetRelease } from '../input/print-remarks.ts'
 
 // A change has two sides: the running side (`--from`) and the new side (`--to`). This file reads each side,
 // and decides the chart versions and the names of the release.

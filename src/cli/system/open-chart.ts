@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { OpenedChartPackage, ChartPackageFile } from '../../core/chart/package/open-package.ts'
-import { importPackageSupport } from '../charts.ts'
+import { importPackageSupport } from '../input/charts.ts'
 
 // Reads the user's own chart from disk, for `--chart PATH`.
 

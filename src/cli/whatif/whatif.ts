@@ -2,10 +2,10 @@ import { runBatch } from '../batch.ts'
 import { simulateFailure } from '../operations/whatif.ts'
 import { defineCommand } from '../options/define-command.ts'
 import { toLogSafeJson } from '../safe-text.ts'
-import { loadTeamFile } from '../team-file.ts'
+import { loadTeamFile } from '../input/team-file.ts'
 import { whatifOptions } from './options.ts'
 import { formatWhatif } from './report.ts'
-import { printEffectiveTeamSettings } from '../team-options.ts'
+import { printEffectiveTeamSettings } from '../input/team-options.ts'
 
 const usage = `Shows what still works when a pod, node, zone, volume or the host API server fails, for how long, and what to do.
 

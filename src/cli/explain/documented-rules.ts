@@ -1,0 +1,82 @@
+import { rules } from '../../core/derive.ts'
+import { chartMinorsNewestFirst, type Rule } from '../../core/index.ts'
+import { getRepeatedKeyRuleFields, getUnreadableRuleFields } from '../../core/checks/text-findings.ts'
+import { fileRuleIds, unusedCommentRuleId, getUnusedCommentRuleTexts } from '../../core/checks/team/index.ts'
+import { getNewerChartRuleFields, getUncheckedKeyRuleFields } from '../../core/checks/newer-chart.ts'
+
+// The documentation of all rules that `lint` can report: the rules of the core, and a few that only the
+// command line has.
+
+/** The part of a rule that documents it. */
+export type DocumentedRule = Pick<
+  Rule,
+  'id' | 'severity' | 'versions' | 'title' | 'why' | 'docs' | 'examples'
+>
+
+const fileRuleDefaults = {
+  examples: { bad: [], good: [] },
+}
+
+/** Rules about files and repositories. The rules of the core see only the values. */
+export const fileRules = {
+  unreadableFile: {
+    ...fileRuleDefaults,
+    id: fileRuleIds.valuesUnreadable,
+    ...getUnreadableRuleFields(),
+  },
+  duplicateKey: {
+    ...fileRuleDefaults,
+    id: fileRuleIds.valueKeyTwice,
+    ...getRepeatedKeyRuleFields(),
+  },
+  uncheckedPart: {
+    ...fileRuleDefaults,
+    docs: [],
+    id: fileRuleIds.fileNotChecked,
+    severity: 'error',
+    title: 'Part of the repository is not checked',
+    why: 'It cannot be read or evaluated, and can hide or change a virtual cluster. What is installed may differ from what was checked.',
+  },
+  newerChart: { ...fileRuleDefaults, id: fileRuleIds.chartNewerThanRules, ...getNewerChartRuleFields() },
+  uncheckedKey: { ...fileRuleDefaults, id: fileRuleIds.valueNotChecked, ...getUncheckedKeyRuleFields() },
+  sharedNamespace: {
+    ...fileRuleDefaults,
+    docs: ['loft-sh/vcluster cmd/vcluster/cmd/start.go@v0.36.1'],
+    id: fileRuleIds.namespaceOccupied,
+    severity: 'error',
+    versions: { from: '0.24' },
+    title: 'Several virtual clusters in one namespace',
+    why: 'Each virtual cluster needs its own namespace on the host cluster. Since 0.25, a control plane exits at startup if it finds another one there. In 0.24, experimental.reuseNamespace still allows it.',
+  },
+  /**
+   * A comment or the team's file can accept a finding. This rule reports an acceptance whose finding does not
+   * occur.
+   */
+  unusedAcceptance: {
+    ...fileRuleDefaults,
+    docs: [],
+    id: unusedCommentRuleId,
+    severity: 'warning',
+    ...getUnusedCommentRuleTexts(),
+  },
+} as const satisfies Readonly<Record<string, DocumentedRule>>
+
+/** All rules that `lint` may report, sorted by ID. */
+export const documentedRules: readonly DocumentedRule[] = [...rules, ...Object.values(fileRules)].toSorted(
+  (a, b) => (a.id < b.id ? -1 : 1),
+)
+
+/** Returns the fields that every finding copies from its rule. */
+export const getRuleFields = ({ id, title, why, docs }: DocumentedRule) => ({ rule: id, title, why, docs })
+
+/** Describes the chart versions that a rule applies to: `all`, or a range such as `0.26 to 0.36`. */
+export function describeRuleVersions({ from, to }: Rule['versions'] = {}): string {
+  if (from === undefined && to === undefined) return 'all'
+  const firstMinor = from ?? chartMinorsNewestFirst.at(-1) ?? ''
+  const lastMinor = to ?? chartMinorsNewestFirst[0] ?? ''
+  return firstMinor === lastMinor ? firstMinor : `${firstMinor} to ${lastMinor}`
+}
+
+/** Says where the manual describes a rule. It is not a URL, because the project can be hosted anywhere. */
+export const formatManualReference = (id: string): string =>
+  `docs/rules.md#${id} in the vCluster Wizard repository`

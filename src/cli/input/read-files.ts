@@ -1,0 +1,112 @@
+import { inputLimits, importFileText } from '../../core/exchange/import/index.ts'
+import { decodeFile } from '../../core/index.ts'
+import { isZip, type NamedFile, readRelevantEntries, unzip } from '../../repositories/index.ts'
+import { type NamedText, type PathOrText, type ReadingIo } from '../command.ts'
+import { addFileSecrets } from '../secrets/add-file-secrets.ts'
+import { UsageError } from '../usage-error.ts'
+import { readBytes, readPathOrText } from './read-input.ts'
+
+// Reads the files that a command is given: single files, folders and zip archives. It also reads the
+// `Chart.yaml` beside a values file, to find the version of vCluster.
+
+/** Matches the last part of a file path, such as `values.yaml` in `chart/values.yaml`. */
+const baseNamePattern = /[^/\\]*$/
+const yamlOrJsonExtensionPattern = /\.(?:ya?ml|json)\b/
+
+/** Besides `Chart.yaml`, these files can state the version of a dependency. */
+const dependencyFileNames = ['Chart.lock', 'requirements.yaml', 'requirements.lock']
+
+/**
+ * Reads the files that an argument stands for: a single file, the files in a folder, or those in a zip
+ * archive. Their texts are added to `io.secrets`, so that the secrets in them are hidden in the output.
+ * @throws UsageError if it cannot be read
+ */
+export async function readNamedFiles(io: ReadingIo, pathOrText: PathOrText): Promise<readonly NamedFile[]> {
+  if (typeof pathOrText === 'string')
+    return (await readFolder(io, pathOrText)) ?? readFileOrZip(io, pathOrText)
+  // The library and the servers pass the text of a file instead of its path.
+  const file = await readPathOrText(io, pathOrText)
+  await assertNotTooManyReleases(file)
+  return [file]
+}
+
+/** Reads the files in a folder and its subfolders. Returns null if the path is not a folder. */
+export async function readFolder(io: ReadingIo, folderPath: string): Promise<readonly NamedFile[] | null> {
+  const isStandardInput = folderPath === '-'
+  if (isStandardInput) return null
+  const entries = await io.listFilesRecursively?.(folderPath)
+  if (!entries) return null
+  const files = await readRelevantEntries(entries, (readCount) =>
+    io.progress?.(`${readCount} of ${entries.length} files read`),
+  )
+  if (io.secrets) addFileSecrets(io.secrets, files)
+  return files
+}
+
+async function readFileOrZip(io: ReadingIo, filePath: string): Promise<readonly NamedFile[]> {
+  const bytes = await readBytes(io, filePath)
+  if (isZip(bytes)) {
+    const archive = await unzip(bytes)
+    if (!archive.ok) throw new UsageError(`${filePath}: ${archive.message}`)
+    if (io.secrets) addFileSecrets(io.secrets, archive.files)
+    return archive.files
+  }
+  // A file that is not text gets an empty text and no encoding.
+  const content = decodeFile(bytes) ?? { text: '', encoding: null }
+  const file = { name: filePath, ...content }
+  io.secrets?.addInput(file.text, filePath)
+  await assertNotTooManyReleases(file)
+  return [file]
+}
+
+/** @throws UsageError if the file installs too many virtual clusters */
+async function assertNotTooManyReleases(file: NamedFile): Promise<void> {
+  const importResult = await importFileText(file.text, { path: file.name })
+  // With several virtual clusters, the import fails and lists them as options to choose from.
+  const hasSeveralReleases = !importResult.ok && importResult.reason === 'several'
+  const releaseCount = hasSeveralReleases ? importResult.options.length : 1
+  if (releaseCount > inputLimits.releases) {
+    throw new UsageError(
+      `${file.name}: it installs ${releaseCount} virtual clusters, and the limit for one file is ${inputLimits.releases}`,
+    )
+  }
+}
+
+/** Reads a file in the same folder as `filePath`. Returns undefined if there is none. */
+export async function readSiblingFile(
+  io: ReadingIo,
+  filePath: string,
+  siblingName: string,
+): Promise<string | undefined> {
+  const siblingPath = filePath.replace(baseNamePattern, siblingName)
+  return io.readFile?.(siblingPath).then(
+    (bytes) => decodeFile(bytes)?.text,
+    () => undefined,
+  )
+}
+
+/**
+ * Adds `dependencyVersion` to each file. If the file holds the values of a chart that has vCluster as a
+ * dependency, that is the version of the dependency. Otherwise it is undefined.
+ */
+export function addDependencyVersions(io: ReadingIo, files: readonly NamedText[]) {
+  return Promise.all(
+    files.map(async (file) => ({ ...file, dependencyVersion: await findSiblingChartVersion(io, file) })),
+  )
+}
+
+async function findSiblingChartVersion(io: ReadingIo, valuesFile: NamedText): Promise<string | undefined> {
+  if (!yamlOrJsonExtensionPattern.test(valuesFile.name)) return undefined
+  const chartYaml = await readSiblingFile(io, valuesFile.name, 'Chart.yaml')
+  if (chartYaml === undefined) return undefined
+  const chartFiles = [
+    { name: 'Chart.yaml', text: chartYaml },
+    { name: 'values.yaml', text: valuesFile.text },
+  ]
+  for (const name of dependencyFileNames) {
+    const text = await readSiblingFile(io, valuesFile.name, name)
+    chartFiles.push({ name, text: text ?? '' })
+  }
+  const { findDependencyVersion } = await import('./dependency-version.ts')
+  return findDependencyVersion(chartFiles)
+}
