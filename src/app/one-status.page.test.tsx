@@ -3,7 +3,10 @@ import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
 import { loadChartOfMinor } from '../core/chart/load-version.ts'
 import { buildInstallationModel, judgeWorstCaseSurvival } from '../core/cluster/failures/index.ts'
-import { affinityListKeys, buildOnePodPerNodeTerm } from '../core/cluster/topology/anti-affinity.ts'
+import {
+  affinityListKeys,
+  buildOnePodPerNodeTerm,
+} from '../core/cluster/topology/scheduling/anti-affinity.ts'
 import { derive } from '../core/derive.ts'
 import {
   applyPatch,

@@ -1,6 +1,6 @@
 import { isChangeImpactUnknown } from './cluster/secrets/left-out.ts'
 import { listHostChecks, needsUserAttention, needsDisabledClusterRole } from './checks/host-checks.ts'
-import { listMirroredImages } from './cluster/topology/images.ts'
+import { listMirroredImages } from './cluster/topology/images/images.ts'
 import type { Config } from './config.ts'
 import { findNodeShortage } from './cluster/failures/shortage.ts'
 import { buildValuesFileText } from './exchange/values-file/file-text.ts'

@@ -60,8 +60,8 @@ export const areas: Readonly<Record<string, Area>> = {
     sources: ['core/operate/plan/**'],
     tests: within(
       'core/operate/plan',
-      `upgrades automation effect-steps preparations recovery-steps files.contract findings.contract
-      scenarios.contract upgrade-steps plan wrong-cluster.contract table`,
+      `upgrades automation steps/effect-steps steps/preparations recovery/recovery-steps files.contract
+      findings.contract scenarios.contract steps/upgrade-steps plan wrong-cluster.contract table`,
     ),
   },
   fleets: {
@@ -77,7 +77,7 @@ export const areas: Readonly<Record<string, Area>> = {
   redaction: {
     sources: ['core/cluster/secrets/**'],
     tests: [
-      ...within('core/cluster/secrets', 'names parts in-text *'),
+      ...within('core/cluster/secrets', 'names parts in-text **/*'),
       'wizard/actions/no-password.contract',
     ],
   },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { matchesLabelSelector } from '../../core/cluster/topology/selector.ts'
+import { matchesLabelSelector } from '../../core/cluster/topology/scheduling/selector.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { compileLabelSelector } from './argo/selector.ts'
 import { createMetadataTest } from './kustomize/label-selector.ts'

@@ -1,7 +1,7 @@
 import { applyEditToValues } from '../../apply.ts'
 import { findChartSetting, supportsSetting } from '../../chart/catalog/fields.ts'
 import { migrateValues } from '../../chart/catalog/migrate.ts'
-import { isPolicyRendered, policyEnabledPaths } from '../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../cluster/topology/resources/resources.ts'
 import { defaultConfig, type Edit } from '../../config.ts'
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'

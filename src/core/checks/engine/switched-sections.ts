@@ -1,7 +1,7 @@
 import { applyEditToValues } from '../../apply.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { resolveDistro } from '../../cluster/topology/distro.ts'
-import { isPolicyRendered, policyEnabledPaths } from '../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../cluster/topology/resources/resources.ts'
 import { deriveTopology } from '../../cluster/topology/topology.ts'
 import type { Edit } from '../../config.ts'
 import { isObject, type Json, type Path } from '../../text/json.ts'

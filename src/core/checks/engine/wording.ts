@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { ContainerWithResources } from '../../cluster/topology/resources.ts'
+import type { ContainerWithResources } from '../../cluster/topology/resources/resources.ts'
 import type { VolumeClaimSettings } from '../../cluster/topology/volumes.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 

@@ -5,7 +5,7 @@ import { redact, redactTextAndCopies } from '../secrets/redact.ts'
 import { diffValues, getAtPath, isPathPrefix, setAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, summariseEffect } from './effect.ts'
 import type { RenderedRelease } from './rendered-release.ts'
-import { getReleaseStore } from './stores.ts'
+import { getReleaseStore } from './effects/stores.ts'
 
 // Finds the setting that causes an effect on a running virtual cluster, and formats the old and the new value
 // of that setting. If no setting of the user is the cause, the old and the new chart version are shown

@@ -3,7 +3,7 @@ import type { Manifest } from '../../chart/render/chart.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { type PathChange, read } from '../../text/values/tree.ts'
 import { diffKubernetesValues } from './diff-objects.ts'
-import { findRejectedFieldChanges } from './immutable-fields.ts'
+import { findRejectedFieldChanges } from './effects/immutable-fields.ts'
 
 // Compares the Kubernetes objects of a Helm release before and after an upgrade: which are added, removed or
 // changed, and which of the changed ones must be replaced.

@@ -10,8 +10,8 @@ import type { RemedyStepId } from './remedy-steps.ts'
 import { listChangeEffects } from './effects.ts'
 import { buildKubernetesVersionEdit, getKubernetesTagToCarryOver } from './kubernetes-upgrade-path.ts'
 import { type RenderedRelease, readReleaseValue } from './rendered-release.ts'
-import { etcdMigrationDottedPath, getReleaseStore } from './stores.ts'
-import { getReleaseDistro } from './distro-effects.ts'
+import { etcdMigrationDottedPath, getReleaseStore } from './effects/stores.ts'
+import { getReleaseDistro } from './effects/distro-effects.ts'
 import { readKubernetesTag, readEtcdTagWithDigest } from './release-versions.ts'
 
 // Some changes would damage a running virtual cluster, for example a smaller volume. Each such effect lists

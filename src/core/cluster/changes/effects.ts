@@ -3,19 +3,19 @@ import { compareSeverity } from '../topology/severity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { doPathsOverlap, isSameJson, splitDottedPath, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect, type WorstEffectTexts } from './effect.ts'
-import { listImmutableFieldEffects } from './immutable-field-effects.ts'
-import { listServiceChangeEffects } from './service.ts'
+import { listImmutableFieldEffects } from './effects/immutable-field-effects.ts'
+import { listServiceChangeEffects } from './effects/service.ts'
 import { findReleaseObjects, countWorkloadReplicas, type RenderedRelease } from './rendered-release.ts'
-import { listStoreChangeEffects } from './stores.ts'
-import { listDnsChangeEffects, listVersionChangeEffects } from './versions.ts'
+import { listStoreChangeEffects } from './effects/stores.ts'
+import { listDnsChangeEffects, listVersionChangeEffects } from './effects/versions.ts'
 import {
   listEffectsWithoutHostCluster,
   listMoveToStandaloneEffects,
-} from './standalone-and-docker-effects.ts'
-import { listRestartEffects } from './restart-effects.ts'
-import { listSettingEffects } from './setting-effects.ts'
-import { listScalingEffects } from './scaling-effects.ts'
-import { listDistroChangeEffects } from './distro-effects.ts'
+} from './effects/standalone-and-docker-effects.ts'
+import { listRestartEffects } from './effects/restart-effects.ts'
+import { listSettingEffects } from './effects/setting-effects.ts'
+import { listScalingEffects } from './effects/scaling-effects.ts'
+import { listDistroChangeEffects } from './effects/distro-effects.ts'
 import { listUncheckedUpgradeEffects } from './unchecked-versions.ts'
 
 // Lists what happens to a running virtual cluster when its release (`from`) is replaced by one with other

@@ -25,7 +25,7 @@ export { buildPreviousRelease } from './previous.ts'
 export { migrateOlderOverrides } from './intermediate.ts'
 export { assessChange } from './assess.ts'
 export { describeRejectedOldValues, estimateRunningRelease } from './rejected-values.ts'
-export { isEtcdTooOld, listSkippedMinorEffects } from './versions.ts'
+export { isEtcdTooOld, listSkippedMinorEffects } from './effects/versions.ts'
 export { getChartMinor, type RenderedRelease } from './rendered-release.ts'
 export {
   describeUncheckedVersions,

@@ -12,9 +12,9 @@ import { type Upgrade, analyseUpgrade, combineUpgradeEffects } from './upgrade.t
 import { type ValueCorrection, correctHarmfulEffects } from './corrections.ts'
 import { buildIntermediateKubernetesEdit } from './kubernetes-upgrade-path.ts'
 import type { RenderedRelease } from './rendered-release.ts'
-import { estimateFirstInstalledMinor } from './stores.ts'
-import { isEtcdTooOld } from './versions.ts'
-import { getReleaseDistro, listDistroChangeEffects } from './distro-effects.ts'
+import { estimateFirstInstalledMinor } from './effects/stores.ts'
+import { isEtcdTooOld } from './effects/versions.ts'
+import { getReleaseDistro, listDistroChangeEffects } from './effects/distro-effects.ts'
 import { readKubernetesTag, readEtcdTagWithDigest, readEtcdTag } from './release-versions.ts'
 
 // vCluster tests only upgrades by one minor version, so going from 0.30 to 0.33 takes intermediate upgrades

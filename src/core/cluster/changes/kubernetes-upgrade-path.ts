@@ -4,7 +4,7 @@ import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './rendered-release.ts'
-import { getReleaseDistro } from './distro-effects.ts'
+import { getReleaseDistro } from './effects/distro-effects.ts'
 import {
   switchesToOrFromGuessedHostVersion,
   readKubernetesTag,

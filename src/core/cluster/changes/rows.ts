@@ -4,7 +4,7 @@ import { migrateValues, type SettingMove } from '../../chart/catalog/migrate.ts'
 import { applyMove } from '../../chart/catalog/moves.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
 import { doPathsOverlap, diffValues, isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
-import { type LostProtection, listLostProtections } from './lost-protections.ts'
+import { type LostProtection, listLostProtections } from './effects/lost-protections.ts'
 import { type ChangeEffect, getEffectGroup, summariseEffect, getEffectRank } from './effect.ts'
 import { type EffectId, type EffectGroup, effectGroups } from './effect-kinds.ts'
 import {

@@ -1,11 +1,11 @@
-import { affinityListKeys } from '../topology/anti-affinity.ts'
+import { affinityListKeys } from '../topology/scheduling/anti-affinity.ts'
 import { valuePaths } from '../topology/paths.ts'
 import {
   avoidsHostControlPlaneNodes,
   controlPlaneNodeLabel,
   type FailureDomainKind,
-} from '../topology/placement.ts'
-import { matchesLabelSelector } from '../topology/selector.ts'
+} from '../topology/scheduling/placement.ts'
+import { matchesLabelSelector } from '../topology/scheduling/selector.ts'
 import type { Config, Edit, ConfigPatch } from '../../config.ts'
 import { type Json, type JsonObject, type Path, isObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'

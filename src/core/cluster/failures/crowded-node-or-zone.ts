@@ -1,4 +1,4 @@
-import type { FailureDomainKind } from '../topology/placement.ts'
+import type { FailureDomainKind } from '../topology/scheduling/placement.ts'
 import type { InstallationOnHost } from './losses.ts'
 import { noNodeNames, type SimulatedComponent, type Pod, getFailureDomainName } from './placement.ts'
 import { predictScheduledNode } from './choose-nodes.ts'

@@ -2,14 +2,14 @@ import type { Manifest } from '../../chart/render/chart.ts'
 import { findClusterComponentsInView } from '../topology/components.ts'
 import { isStoreInsideControlPlane } from '../topology/data-location.ts'
 import { valuePaths } from '../topology/paths.ts'
-import { findDisruptionBudget } from '../topology/disruption-budgets.ts'
+import { findDisruptionBudget } from '../topology/scheduling/disruption-budgets.ts'
 import {
   avoidsHostControlPlaneNodes,
   findPinnedNodeName,
   type PlacementRule,
   readPlacementRules,
   readUnreachableTolerationSeconds,
-} from '../topology/placement.ts'
+} from '../topology/scheduling/placement.ts'
 import { deriveTopology } from '../topology/topology.ts'
 import { findControlPlaneWorkload, getDnsLocation, type Workload } from '../topology/workloads.ts'
 import { type Config, defaultKubeVersion } from '../../config.ts'

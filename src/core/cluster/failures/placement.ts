@@ -1,5 +1,5 @@
-import type { DisruptionBudgetSummary } from '../topology/disruption-budgets.ts'
-import type { FailureDomainKind, PlacementRule } from '../topology/placement.ts'
+import type { DisruptionBudgetSummary } from '../topology/scheduling/disruption-budgets.ts'
+import type { FailureDomainKind, PlacementRule } from '../topology/scheduling/placement.ts'
 import type { SecondsRange } from '../../chart/facts/failure-times.ts'
 
 // A small model of the Kubernetes scheduler. It predicts on which nodes of the host cluster the pods of a

@@ -5,7 +5,7 @@ import {
   listUsableNodesIfCountsMatch,
 } from '../host/host-cluster.ts'
 import { findFittingNodes, hasContradictoryNodeRules } from '../needs/node-fit.ts'
-import { findPinnedNodeName, readPlacementRules } from '../topology/placement.ts'
+import { findPinnedNodeName, readPlacementRules } from '../topology/scheduling/placement.ts'
 import type { Workload } from '../topology/workloads.ts'
 import type { PodConstraints, SchedulableNode } from './placement.ts'
 

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { FailureDomainKind } from '../topology/placement.ts'
+import type { FailureDomainKind } from '../topology/scheduling/placement.ts'
 import { predictFailureOutcome } from './failure.ts'
 import { noFailure } from './losses.ts'
 import type { InstallationModel } from './installation.ts'

@@ -1,4 +1,4 @@
-import type { FailureDomainKind, PlacementRule } from '../topology/placement.ts'
+import type { FailureDomainKind, PlacementRule } from '../topology/scheduling/placement.ts'
 import { predictFailureOutcome } from './failure.ts'
 import type { InstallationOnHost } from './losses.ts'
 import {

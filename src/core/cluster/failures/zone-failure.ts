@@ -1,6 +1,6 @@
 import { countPodsNeededToServe } from '../topology/availability.ts'
 import type { InstallationModel } from './installation.ts'
-import type { PlacementRule } from '../topology/placement.ts'
+import type { PlacementRule } from '../topology/scheduling/placement.ts'
 import type { SimulatedWorkload } from './placement.ts'
 
 // Checks whether the scheduling rules guarantee that a virtual cluster survives the failure of an

@@ -1,5 +1,5 @@
 import type { Manifest } from '../../chart/render/chart.ts'
-import { readPodResources } from '../topology/pod-resources.ts'
+import { readPodResources } from '../topology/resources/pod-resources.ts'
 import { listBackupVolumeClaims } from '../topology/host-manifests.ts'
 import {
   findControlPlaneWorkload,

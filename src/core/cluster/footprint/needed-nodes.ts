@@ -1,4 +1,8 @@
-import { type FailureDomainKind, type PlacementRule, readPlacementRules } from '../topology/placement.ts'
+import {
+  type FailureDomainKind,
+  type PlacementRule,
+  readPlacementRules,
+} from '../topology/scheduling/placement.ts'
 import type { Workload } from '../topology/workloads.ts'
 
 // Counts how many nodes and zones of the host cluster a virtual cluster needs, from the pod anti-affinity and

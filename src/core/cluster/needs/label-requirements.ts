@@ -1,4 +1,4 @@
-import { affinityListKeys } from '../topology/anti-affinity.ts'
+import { affinityListKeys } from '../topology/scheduling/anti-affinity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import type { LabelRequirement } from './check.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { findPinnedNodeName } from '../topology/placement.ts'
+import { findPinnedNodeName } from '../topology/scheduling/placement.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { sumPodRequests } from '../footprint/footprint.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../text/formats/quantity.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { affinityListKeys } from '../topology/anti-affinity.ts'
+import { affinityListKeys } from '../topology/scheduling/anti-affinity.ts'
 import { countNeededNodesAndZones, listSpreadNeeds } from '../footprint/needed-nodes.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { type Platform, getPlatformFacts } from '../../chart/facts/platform.ts'

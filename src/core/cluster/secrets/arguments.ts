@@ -1,4 +1,4 @@
-import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './data-sources.ts'
+import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './addresses/data-sources.ts'
 import {
   isFilePath,
   isSmallNumberOrDuration,

@@ -1,4 +1,4 @@
-import { assignPatternsToKeys, splitOnWhitespace } from './safe-value-patterns.ts'
+import { assignPatternsToKeys, splitOnWhitespace } from './safe-values/safe-value-patterns.ts'
 
 // Lists the command-line flags and annotations whose values are never secrets, so that they may appear in the
 // browser's address bar. In each table, a key such as `duration` is the name of a pattern. The text after the

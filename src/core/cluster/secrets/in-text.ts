@@ -1,6 +1,6 @@
 import type { OffsetRange } from '../../text/values/positions.ts'
-import { searchWholeAddress } from './addresses.ts'
-import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './data-sources.ts'
+import { searchWholeAddress } from './addresses/addresses.ts'
+import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './addresses/data-sources.ts'
 import { findSecretsInComments, findTrailingCommentSecrets } from './in-comments.ts'
 import { coverWholeValue, isFalseAlarm } from './marked-scalars.ts'
 import { isObjectNameField, couldBeLiteralSecret } from './names.ts'

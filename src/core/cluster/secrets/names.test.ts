@@ -13,7 +13,7 @@ import {
   looksLikeRandomPassword,
   mayNameHoldGeneratedKey,
 } from './names.ts'
-import { isDatabaseConnectionString } from './data-sources.ts'
+import { isDatabaseConnectionString } from './addresses/data-sources.ts'
 
 /** Words are separated by spaces; `␣` is a space within one. */
 const wordsOf = (text: string): readonly string[] =>

@@ -1,13 +1,17 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { scanTextForAddressSecrets, searchWholeAddress } from './addresses.ts'
+import { scanTextForAddressSecrets, searchWholeAddress } from './addresses/addresses.ts'
 import { findArgumentSecrets } from './arguments.ts'
-import { readSchemeWithSlashes, findSecretsInSingleUrl, maskVariablesKeepingLength } from './logins.ts'
-import { findConnectionStringSecrets, findParameterSecrets } from './parameters.ts'
+import {
+  readSchemeWithSlashes,
+  findSecretsInSingleUrl,
+  maskVariablesKeepingLength,
+} from './addresses/logins.ts'
+import { findConnectionStringSecrets, findParameterSecrets } from './addresses/parameters.ts'
 import { findSecretsInPlainText } from './plain-text.ts'
 import { redactSpans, type SecretSpan } from './spans.ts'
-import { findDatabaseConnectionSecrets } from './data-sources.ts'
+import { findDatabaseConnectionSecrets } from './addresses/data-sources.ts'
 
 const marked = parse(readFileSync(new URL('marked-parts.yaml', import.meta.url), 'utf8'))
 

@@ -1,4 +1,4 @@
-import { scanTextForAddressSecrets } from './addresses.ts'
+import { scanTextForAddressSecrets } from './addresses/addresses.ts'
 import { findAssignedSecrets } from './assignments.ts'
 import { findSecretsInKnownFormats } from './known-formats.ts'
 import type { SecretSpan } from './spans.ts'

@@ -1,5 +1,5 @@
 import type { OffsetRange } from '../../text/values/positions.ts'
-import { searchWholeAddress, scanTextForAddressSecrets } from './addresses.ts'
+import { searchWholeAddress, scanTextForAddressSecrets } from './addresses/addresses.ts'
 import { findSecretsInQuotedString } from './quoted.ts'
 import { findSecretsInJoinedParts, type SecretSpan, shiftSpans } from './spans.ts'
 import type { PositionedNode } from './text-node.ts'

@@ -17,7 +17,7 @@ import {
   readBackupJob,
 } from '../../chart/generators/backup-settings.ts'
 import { readEmbeddedManifest, splitManifestTexts } from '../../text/values/manifest-text.ts'
-import { matchesLabelSelector } from './selector.ts'
+import { matchesLabelSelector } from './scheduling/selector.ts'
 
 // "Host manifests" are the YAML texts in `experimental.deploy.host`, which the chart creates in the host
 // cluster. The wizard puts disruption budgets there, and a CronJob that backs up deployed etcd. This file

@@ -3,7 +3,7 @@ import type { Json, Path } from '../../text/json.ts'
 import { findValuesByPattern } from '../../text/values/find-by-pattern.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { resolveDistro } from './distro.ts'
-import { usesFips } from './fips.ts'
+import { usesFips } from './images/fips.ts'
 import type { ValuesContext } from './topology.ts'
 
 // Finds the "Pro" features that the values enable: those parts of vCluster that need a licence. `chartMinor`

@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
-import { controlPlaneImageRepositoryPath, usesFips } from './fips.ts'
+import { controlPlaneImageRepositoryPath, usesFips } from './images/fips.ts'
 
 // Recognises values files for virtual clusters that run without a host cluster.
 

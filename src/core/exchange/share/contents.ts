@@ -1,4 +1,7 @@
-import { type PossibleSecret, separatePossibleSecrets } from '../../cluster/secrets/possible-secrets.ts'
+import {
+  type PossibleSecret,
+  separatePossibleSecrets,
+} from '../../cluster/secrets/safe-values/possible-secrets.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import { decodeLink, redactConfig } from './index.ts'
 

@@ -1,5 +1,5 @@
 import { allowNothingCidr } from '../../chart/facts/cloud-networks.ts'
-import { affinityListKeys } from '../../cluster/topology/anti-affinity.ts'
+import { affinityListKeys } from '../../cluster/topology/scheduling/anti-affinity.ts'
 import { valuePaths } from '../../cluster/topology/paths.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'

@@ -5,7 +5,7 @@ import {
   listKubernetesUpgradesToTarget,
   listKubernetesUpgradesIfUntested,
 } from '../../cluster/changes/kubernetes-upgrade-path.ts'
-import type { CorrectionReport } from './correction-steps.ts'
+import type { CorrectionReport } from './steps/correction-steps.ts'
 import { type PlanInput, type PlannedUpgrade, rerenderWithValues } from './input.ts'
 import { toPlannedKubernetesUpgrades } from './upgrades.ts'
 import { getChartMinor } from '../../cluster/changes/rendered-release.ts'

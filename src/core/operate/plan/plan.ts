@@ -10,33 +10,33 @@ import {
   buildHarmfulFilesStep,
   buildRejectedOldValuesStep,
   buildRejectedValuesStep,
-} from './blocking-steps.ts'
-import { buildUpgradeAndRecoverySteps } from './cluster-steps.ts'
+} from './steps/blocking-steps.ts'
+import { buildUpgradeAndRecoverySteps } from './steps/cluster-steps.ts'
 import {
   buildInvalidValuesSteps,
   buildMigrationSteps,
   type CorrectionReport,
   correctNewValues,
-} from './correction-steps.ts'
-import { addGuardsAndRemoveRepeats } from './finish-steps.ts'
-import { buildDigestReplacementSteps } from './image-steps.ts'
-import { findNewHostChecks, buildPreparationSteps } from './preparations.ts'
+} from './steps/correction-steps.ts'
+import { addGuardsAndRemoveRepeats } from './steps/finish-steps.ts'
+import { buildDigestReplacementSteps } from './steps/image-steps.ts'
+import { findNewHostChecks, buildPreparationSteps } from './steps/preparations.ts'
 import { shortenRestartOnlyPlan } from './restart-only.ts'
 import { mergeUpgradesIntoTables } from './table.ts'
 import { findAutomaticCorrections } from './automatic-corrections.ts'
 import { switchesToOrFromGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
 import { planUpgradeSequence } from './upgrade-sequence.ts'
-import { buildUncheckedUpgradeSteps, findMissingPackageStep } from './package-steps.ts'
+import { buildUncheckedUpgradeSteps, findMissingPackageStep } from './steps/package-steps.ts'
 
 export { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
 export { listMutatingCommands } from '../../text/shell/excerpt.ts'
 export type { RunbookBlock, RunbookCommandBlock } from '../runbook/write.ts'
 export { describePlanRestarts } from './restarts.ts'
 export { doesCommandTakeValuesFile, getDefaultInstallerFileName } from './files.ts'
-export { isRecoveryStep } from './recovery-steps.ts'
+export { isRecoveryStep } from './recovery/recovery-steps.ts'
 export { collectAddedFindings, type PlanReportWarning } from './findings.ts'
 export type { UpgradePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
-export { describeVersionChange } from './main-step.ts'
+export { describeVersionChange } from './steps/main-step.ts'
 
 // Builds the plan for changing a running virtual cluster. A "state" is a chart version with its values, and
 // has the type `RenderedRelease`. An "upgrade" leads from one state to the next. For example, a plan from

@@ -3,13 +3,13 @@ import { listUserChangedPaths } from '../../cluster/changes/changed-settings.ts'
 import type { EffectId } from '../../cluster/changes/effect-kinds.ts'
 import { buildDataBackupBlocks } from '../runbook/back-up.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
-import { buildChangeSteps } from './change-steps.ts'
+import { buildChangeSteps } from './steps/change-steps.ts'
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
 import { buildRunbookContextOfState, type PlanInput, type PlannedUpgrade, type PlanStep } from './input.ts'
-import { buildMainStepIntroduction } from './main-step.ts'
-import { buildRecoverySteps } from './recovery-steps.ts'
-import { mainStepId } from './step-preparations.ts'
-import { markStepOptional } from './upgrade-steps.ts'
+import { buildMainStepIntroduction } from './steps/main-step.ts'
+import { buildRecoverySteps } from './recovery/recovery-steps.ts'
+import { mainStepId } from './steps/step-preparations.ts'
+import { markStepOptional } from './steps/upgrade-steps.ts'
 
 // Shortens the plan of a change that at most restarts pods, and can be taken back. Its backup is optional,
 // because a backup can interrupt the API for longer than the change does.

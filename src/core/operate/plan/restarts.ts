@@ -3,7 +3,7 @@ import type { EffectId } from '../../cluster/changes/effect-kinds.ts'
 import { matchesProgramCall } from '../../text/shell/command.ts'
 import { listProgramCalls } from '../runbook/write.ts'
 import type { PlannedUpgrade, PlanStep } from './input.ts'
-import { isRecoveryStep } from './recovery-steps.ts'
+import { isRecoveryStep } from './recovery/recovery-steps.ts'
 
 // Says in one sentence what the required steps of a plan restart, and whether the API stays available.
 

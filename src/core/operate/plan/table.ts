@@ -1,9 +1,9 @@
 import { requiredShellVariable } from '../../text/shell/command.ts'
 import { listProgramCalls, type RunbookBlock } from '../runbook/write.ts'
 import type { PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
-import type { CommandVariables } from './change-steps.ts'
-import { buildTableStep, type Table, type TableKind } from './table-step.ts'
-import type { MergeableStep, UpgradeWithCommands } from './upgrade-steps.ts'
+import type { CommandVariables } from './steps/change-steps.ts'
+import { buildTableStep, type Table, type TableKind } from './steps/table-step.ts'
+import type { MergeableStep, UpgradeWithCommands } from './steps/upgrade-steps.ts'
 import { getChartMinor } from '../../cluster/changes/rendered-release.ts'
 
 // A plan across many chart versions repeats the same commands for each upgrade. For display, this file merges

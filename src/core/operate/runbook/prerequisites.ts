@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { readPlacementRules, listTopologyKeys } from '../../cluster/topology/placement.ts'
+import { readPlacementRules, listTopologyKeys } from '../../cluster/topology/scheduling/placement.ts'
 import type { Platform } from '../../config.ts'
 import { buildShellCommand, type PrintedCommand, type ShellOption } from '../../text/shell/command.ts'
 import { wrapRawShellText } from '../../text/shell/compose.ts'

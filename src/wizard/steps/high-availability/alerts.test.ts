@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { separatePossibleSecrets } from '../../../core/cluster/secrets/possible-secrets.ts'
+import { separatePossibleSecrets } from '../../../core/cluster/secrets/safe-values/possible-secrets.ts'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
 import {
   findAlertSettings,

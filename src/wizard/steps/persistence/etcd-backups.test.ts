@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import oldJobs from '../../../core/chart/generators/backup-job-1.1.0.fixture.json' with { type: 'json' }
-import { separatePossibleSecrets } from '../../../core/cluster/secrets/possible-secrets.ts'
+import { separatePossibleSecrets } from '../../../core/cluster/secrets/safe-values/possible-secrets.ts'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
 import {
   readBackupJobSettings,

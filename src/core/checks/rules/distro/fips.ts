@@ -3,8 +3,12 @@ import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import {
   firstChartMinorWithFipsTags,
   listEditsToUseFipsImages,
-} from '../../../cluster/topology/fips-images.ts'
-import { fipsRepository, controlPlaneImageRepositoryPath, usesFips } from '../../../cluster/topology/fips.ts'
+} from '../../../cluster/topology/images/fips-images.ts'
+import {
+  fipsRepository,
+  controlPlaneImageRepositoryPath,
+  usesFips,
+} from '../../../cluster/topology/images/fips.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'

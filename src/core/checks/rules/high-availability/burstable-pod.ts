@@ -4,7 +4,7 @@ import {
   type ContainerWithResources,
   listContainersWithResources,
   readResourceAmount,
-} from '../../../cluster/topology/resources.ts'
+} from '../../../cluster/topology/resources/resources.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'

@@ -1,6 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
+import {
+  type WorkloadWithPaths,
+  listWorkloadsWithPaths,
+} from '../../../cluster/topology/scheduling/scheduling.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { chooseSharedNodeTitleField } from '../scheduling/antiaffinity.ts'

@@ -1,6 +1,6 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
+import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling/scheduling.ts'
 import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'

@@ -1,6 +1,9 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
+import {
+  type WorkloadWithPaths,
+  listWorkloadsWithPaths,
+} from '../../../cluster/topology/scheduling/scheduling.ts'
 import type { Edit } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'

@@ -5,7 +5,7 @@ import {
   listContainersWithResources,
   readResourceAmount,
   containerResourceNames,
-} from '../../../cluster/topology/resources.ts'
+} from '../../../cluster/topology/resources/resources.ts'
 import { recommendedMemoryRequest } from '../../../chart/facts/control-plane-memory.ts'
 import type { Edit } from '../../../config.ts'
 import { bytesPerGibibyte, bytesPerMebibyte, quantityToNumber } from '../../../text/formats/quantity.ts'

@@ -3,7 +3,7 @@ import {
   type ContainerWithResources,
   readResourceAmount,
   listContainersWithResources,
-} from '../../../cluster/topology/resources.ts'
+} from '../../../cluster/topology/resources/resources.ts'
 import { quantityToNumber, bytesPerMebibyte } from '../../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'

@@ -1,5 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
-import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
+import {
+  type WorkloadWithPaths,
+  listWorkloadsWithPaths,
+} from '../../../cluster/topology/scheduling/scheduling.ts'
 import { hasAutomaticNodeProvisioning, summariseHostCluster } from '../../../cluster/host/host-cluster.ts'
 import type { HostNode } from '../../../cluster/host/host-facts.ts'
 import { findFittingNodes, hasContradictoryNodeRules, type NodeFit } from '../../../cluster/needs/node-fit.ts'

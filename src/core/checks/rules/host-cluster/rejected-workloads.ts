@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
+import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling/scheduling.ts'
 import type { Edit } from '../../../config.ts'
 import { nonRootUserId, buildRestrictedSecurityContexts } from '../../../chart/facts/restricted-contexts.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'

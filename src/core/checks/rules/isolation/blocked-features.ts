@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { parseDnsLabel } from '../../../text/formats/names.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
-import { listEgressDestinations } from '../../../cluster/topology/destinations.ts'
+import { listEgressDestinations } from '../../../cluster/topology/network/destinations.ts'
 import {
   dnsPortNumbers,
   findEgressRulesPath,

@@ -3,7 +3,7 @@ import {
   isPolicyRendered,
   policyEnabledPaths,
   containerResourceNames,
-} from '../../../cluster/topology/resources.ts'
+} from '../../../cluster/topology/resources/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'

@@ -5,7 +5,7 @@ import {
   readResourceAmount,
   listContainersWithResources,
   containerResourceNames,
-} from '../../../cluster/topology/resources.ts'
+} from '../../../cluster/topology/resources/resources.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json } from '../../../text/json.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'

@@ -1,4 +1,4 @@
-import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources/resources.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Rule, RuleContext } from '../../engine/rule.ts'
 import {

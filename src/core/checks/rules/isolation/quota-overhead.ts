@@ -3,7 +3,7 @@ import {
   isInReleaseNamespace,
   computeQuotaUsage,
   normaliseQuotaKey,
-} from '../../../cluster/topology/quota-usage.ts'
+} from '../../../cluster/topology/resources/quota-usage.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
 import { bytesPerMebibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { JsonObject } from '../../../text/json.ts'

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { normaliseQuotaKey } from '../../../cluster/topology/quota-usage.ts'
-import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
+import { normaliseQuotaKey } from '../../../cluster/topology/resources/quota-usage.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources/resources.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'

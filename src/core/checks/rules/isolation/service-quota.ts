@@ -5,7 +5,7 @@ import {
   hasLoadBalancerService,
   suggestNodePortQuota,
 } from '../../../cluster/topology/cloud-use.ts'
-import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Path } from '../../../text/json.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'

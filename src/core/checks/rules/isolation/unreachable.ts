@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { gkeIdentityEgress, eksPodIdentityEgress } from '../../../chart/facts/cloud-networks.ts'
-import { listEgressDestinations } from '../../../cluster/topology/destinations.ts'
+import { listEgressDestinations } from '../../../cluster/topology/network/destinations.ts'
 import { looksLikeIpAddress } from '../../../text/formats/host-name.ts'
 import { containsIpRange } from '../../../text/formats/ip.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
@@ -17,7 +17,7 @@ import {
   readPeerRanges,
 } from './egress.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
-import type { Destination } from '../../../cluster/topology/network-endpoint.ts'
+import type { Destination } from '../../../cluster/topology/network/network-endpoint.ts'
 
 // The control plane connects to "destinations" outside its pod, such as a database, an OIDC issuer or a
 // proxy. These rules report destinations that the network policy of the chart blocks.

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources/resources.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import type { KubernetesProblem } from '../../language/kubernetes.ts'
 import { getAtPath, isPathPrefix, read } from '../../../text/values/tree.ts'

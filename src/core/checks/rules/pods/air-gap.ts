@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { defaultRegistrySettingPath, rewriteHostsPath } from '../../../cluster/topology/images.ts'
+import { defaultRegistrySettingPath, rewriteHostsPath } from '../../../cluster/topology/images/images.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read, isSameJson, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'

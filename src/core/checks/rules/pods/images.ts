@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { getLatestPatchVersion } from '../../../chart/catalog/later-patches.ts'
-import { imagePaths, defaultRegistrySettingPath } from '../../../cluster/topology/images.ts'
+import { imagePaths, defaultRegistrySettingPath } from '../../../cluster/topology/images/images.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import { parseMinorNumber, toMinor } from '../../../text/formats/minor.ts'

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { listRequiredNoProxyEntries } from '../../../cluster/topology/destinations.ts'
-import { isLoopback } from '../../../cluster/topology/no-proxy.ts'
+import { listRequiredNoProxyEntries } from '../../../cluster/topology/network/destinations.ts'
+import { isLoopback } from '../../../cluster/topology/network/no-proxy.ts'
 import {
   type EnvVariable,
   splitCommaSeparatedList,
@@ -15,7 +15,7 @@ import { findProxiedConnections, getReleaseForNewEntries } from './proxied-conne
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import type { Edit } from '../../../config.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
-import type { Destination } from '../../../cluster/topology/network-endpoint.ts'
+import type { Destination } from '../../../cluster/topology/network/network-endpoint.ts'
 
 // If the control plane has an HTTP proxy, its connections to etcd, to the API of the host cluster and to some
 // other destinations must bypass it. This rule checks that the variable NO_PROXY lists them.

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'

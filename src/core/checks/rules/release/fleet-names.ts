@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { getFleetIfSupported, namePlaceholder, replaceName } from '../../../cluster/assumptions/fleet.ts'
-import { findApiDnsName } from '../../../cluster/topology/api-name.ts'
+import { findApiDnsName } from '../../../cluster/topology/network/api-name.ts'
 import { isEnabledWithExampleHostname } from '../../../cluster/topology/missing-values.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { Edit } from '../../../config.ts'

@@ -3,8 +3,8 @@ import {
   type AffinityTerm,
   listAffinityTerms,
   listWorkloadsWithPaths,
-} from '../../../cluster/topology/scheduling.ts'
-import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
+} from '../../../cluster/topology/scheduling/scheduling.ts'
+import { matchesLabelSelector } from '../../../cluster/topology/scheduling/selector.ts'
 import { isObject, type Path } from '../../../text/json.ts'
 import { getAtPath, read, setAtPath } from '../../../text/values/tree.ts'
 import type { Rule, RuleContext, Fix, RawFinding } from '../../engine/rule.ts'

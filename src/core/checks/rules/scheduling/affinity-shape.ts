@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
-import { affinityListKeys } from '../../../cluster/topology/anti-affinity.ts'
+import { affinityListKeys } from '../../../cluster/topology/scheduling/anti-affinity.ts'
 import {
   type AffinityTerm,
   listAffinityTerms,
   listWorkloadsWithPaths,
-} from '../../../cluster/topology/scheduling.ts'
+} from '../../../cluster/topology/scheduling/scheduling.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
 import { getAtPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'

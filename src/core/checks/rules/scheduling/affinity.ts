@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
-import { findPinnedNodeName } from '../../../cluster/topology/placement.ts'
+import { findPinnedNodeName } from '../../../cluster/topology/scheduling/placement.ts'
 import {
   type AffinityTerm,
   listAffinityTerms,
   type WorkloadWithPaths,
-} from '../../../cluster/topology/scheduling.ts'
+} from '../../../cluster/topology/scheduling/scheduling.ts'
 import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import {
   formatNodeNames,

@@ -1,7 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { readPlacementRules } from '../../../cluster/topology/placement.ts'
-import { listWorkloadsWithPaths, type WorkloadWithPaths } from '../../../cluster/topology/scheduling.ts'
+import { readPlacementRules } from '../../../cluster/topology/scheduling/placement.ts'
+import {
+  listWorkloadsWithPaths,
+  type WorkloadWithPaths,
+} from '../../../cluster/topology/scheduling/scheduling.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'

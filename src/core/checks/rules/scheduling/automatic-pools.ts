@@ -4,7 +4,10 @@ import { getPoolLabel } from '../../../chart/facts/node-labels.ts'
 import type { LabelRequirement } from '../../../cluster/needs/check.ts'
 import { isTolerated } from '../../../cluster/needs/node-fit.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
+import {
+  type WorkloadWithPaths,
+  listWorkloadsWithPaths,
+} from '../../../cluster/topology/scheduling/scheduling.ts'
 import { getDnsLocation, tenantNodeSelectorPath } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { read, setAtPath } from '../../../text/values/tree.ts'

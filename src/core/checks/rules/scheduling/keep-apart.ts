@@ -1,19 +1,22 @@
 import { t } from '../../../../i18n/index.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
 import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
-import { affinityListKeys, buildOnePodPerNodeTerm } from '../../../cluster/topology/anti-affinity.ts'
+import {
+  affinityListKeys,
+  buildOnePodPerNodeTerm,
+} from '../../../cluster/topology/scheduling/anti-affinity.ts'
 import {
   hasDisruptionBudgetForApp,
   listHostDisruptionBudgetNames,
 } from '../../../cluster/topology/host-manifests.ts'
-import { type PlacementRule, readPlacementRules } from '../../../cluster/topology/placement.ts'
+import { type PlacementRule, readPlacementRules } from '../../../cluster/topology/scheduling/placement.ts'
 import {
   listAffinityTerms,
   listSpreadConstraints,
   type SpreadConstraint,
   type WorkloadWithPaths,
-} from '../../../cluster/topology/scheduling.ts'
-import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
+} from '../../../cluster/topology/scheduling/scheduling.ts'
+import { matchesLabelSelector } from '../../../cluster/topology/scheduling/selector.ts'
 import type { Labels } from '../../../cluster/topology/workloads.ts'
 import type { Edit } from '../../../config.ts'
 import type { Json } from '../../../text/json.ts'

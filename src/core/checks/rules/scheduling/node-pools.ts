@@ -2,9 +2,12 @@ import { t } from '../../../../i18n/index.ts'
 import { canBePoolLabel, spotLabels } from '../../../chart/facts/node-labels.ts'
 import type { LabelRequirement } from '../../../cluster/needs/check.ts'
 import { hasContradictoryNodeRules } from '../../../cluster/needs/node-fit.ts'
-import { affinityListKeys } from '../../../cluster/topology/anti-affinity.ts'
+import { affinityListKeys } from '../../../cluster/topology/scheduling/anti-affinity.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
+import {
+  type WorkloadWithPaths,
+  listWorkloadsWithPaths,
+} from '../../../cluster/topology/scheduling/scheduling.ts'
 import { tenantNodeSelectorPath } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { read, setAtPath } from '../../../text/values/tree.ts'

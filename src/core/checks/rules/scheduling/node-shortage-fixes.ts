@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { affinityListKeys } from '../../../cluster/topology/anti-affinity.ts'
-import type { AffinityTerm, WorkloadWithPaths } from '../../../cluster/topology/scheduling.ts'
+import { affinityListKeys } from '../../../cluster/topology/scheduling/anti-affinity.ts'
+import type { AffinityTerm, WorkloadWithPaths } from '../../../cluster/topology/scheduling/scheduling.ts'
 import type { Edit } from '../../../config.ts'
 import { read } from '../../../text/values/tree.ts'
 import { editList, editValue, fix } from '../../engine/fixes.ts'

@@ -1,5 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
-import { type SpreadConstraint, listSpreadConstraints } from '../../../cluster/topology/scheduling.ts'
+import {
+  type SpreadConstraint,
+  listSpreadConstraints,
+} from '../../../cluster/topology/scheduling/scheduling.ts'
 import { isObject, type JsonObject } from '../../../text/json.ts'
 import { findDuplicateIndexes } from '../../../text/values/group-by.ts'
 import { read, unsetAtPath } from '../../../text/values/tree.ts'

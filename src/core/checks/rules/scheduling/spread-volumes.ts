@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { listSpreadConstraints } from '../../../cluster/topology/scheduling.ts'
+import { listSpreadConstraints } from '../../../cluster/topology/scheduling/scheduling.ts'
 import {
   type StorageClassSetting,
   type VolumeClaimSettings,

@@ -1,8 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import { capSimulatedReplicas } from '../../../cluster/failures/planned-host.ts'
-import { type PlacementRule, readPlacementRules } from '../../../cluster/topology/placement.ts'
-import { type SpreadConstraint, listSpreadConstraints } from '../../../cluster/topology/scheduling.ts'
-import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
+import { type PlacementRule, readPlacementRules } from '../../../cluster/topology/scheduling/placement.ts'
+import {
+  type SpreadConstraint,
+  listSpreadConstraints,
+} from '../../../cluster/topology/scheduling/scheduling.ts'
+import { matchesLabelSelector } from '../../../cluster/topology/scheduling/selector.ts'
 import { isObject, type JsonObject } from '../../../text/json.ts'
 import { getAtPath, read, setAtPath, unsetAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
+import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling/scheduling.ts'
 import { type Path, isObject, type Json, type JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'

@@ -8,8 +8,11 @@ import type { SchedulableNode } from '../../../cluster/failures/placement.ts'
 import { type WorkloadPacking, packWorkloadTightly } from '../../../cluster/failures/worst-case.ts'
 import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import { hasContradictoryNodeRules } from '../../../cluster/needs/node-fit.ts'
-import { findPinnedNodeName, readPlacementRules } from '../../../cluster/topology/placement.ts'
-import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
+import { findPinnedNodeName, readPlacementRules } from '../../../cluster/topology/scheduling/placement.ts'
+import {
+  type WorkloadWithPaths,
+  listWorkloadsWithPaths,
+} from '../../../cluster/topology/scheduling/scheduling.ts'
 import type { Severity } from '../../../cluster/topology/severity.ts'
 import { computeHostNodeFit, listFittingZones } from '../host-cluster/host-nodes.ts'
 import type { RuleContext } from '../../engine/rule.ts'

@@ -1,5 +1,5 @@
 import { t, translate } from '../../../../i18n/index.ts'
-import { usesFips } from '../../../cluster/topology/fips.ts'
+import { usesFips } from '../../../cluster/topology/images/fips.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type FeatureInUse, listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import type { ProFeature } from '../../../chart/facts/pro-features.ts'

@@ -1,6 +1,6 @@
 import { isObject, type Json } from '../../../text/json.ts'
 import { isUnreadValuePlaceholder } from '../names.ts'
-import { knownEnumValues } from '../safe-values.ts'
+import { knownEnumValues } from '../safe-values/safe-values.ts'
 
 // A value from a Kubernetes Secret is secret because of where it comes from, whatever its key is called. The
 // import records such values. This file decides which of their texts no report and no other file may get.

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import type { HostCheck } from '../../../checks/host-checks.ts'
 import type { Manifest } from '../../../chart/render/chart.ts'
-import { readPlacementRules } from '../../../cluster/topology/placement.ts'
+import { readPlacementRules } from '../../../cluster/topology/scheduling/placement.ts'
 import { findControlPlaneWorkload, findEtcdWorkload } from '../../../cluster/topology/workloads.ts'
 import type { Platform } from '../../../config.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'

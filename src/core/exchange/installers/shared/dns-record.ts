@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { ListFromValues, PostInstallStep } from '../../../cluster/needs/prerequisites.ts'
-import { type ApiDnsName, findApiDnsName } from '../../../cluster/topology/api-name.ts'
+import { type ApiDnsName, findApiDnsName } from '../../../cluster/topology/network/api-name.ts'
 import type { Release } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Config } from '../../../config.ts'
 import { planMachines } from '../../../cluster/assumptions/machines.ts'
-import { usesFips } from '../../../cluster/topology/fips.ts'
+import { usesFips } from '../../../cluster/topology/images/fips.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { ChartVersionOrDetails } from './commands.ts'

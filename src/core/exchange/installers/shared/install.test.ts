@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { applyPatch } from '../../../apply.ts'
-import { buildOnePodPerNodeTerm } from '../../../cluster/topology/anti-affinity.ts'
+import { buildOnePodPerNodeTerm } from '../../../cluster/topology/scheduling/anti-affinity.ts'
 import { type Config, defaultConfig } from '../../../config.ts'
 import { derive } from '../../../derive.ts'
 import { loadChartOfMinor } from '../../../chart/load-version.ts'

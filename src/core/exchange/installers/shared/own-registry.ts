@@ -1,5 +1,5 @@
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
-import type { MirroredImage } from '../../../cluster/topology/images.ts'
+import type { MirroredImage } from '../../../cluster/topology/images/images.ts'
 import type { Config } from '../../../config.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import type { ListFromValues, PostInstallStep } from '../../../cluster/needs/prerequisites.ts'
 import { apiServerMountedFiles, readApiServerFlag } from '../../../cluster/topology/api-flags.ts'
-import { findApiDnsName } from '../../../cluster/topology/api-name.ts'
+import { findApiDnsName } from '../../../cluster/topology/network/api-name.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatCommandText, redirectToFile, type ShellOption } from '../../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { usesFips } from '../../../cluster/topology/fips.ts'
+import { usesFips } from '../../../cluster/topology/images/fips.ts'
 import { buildHostlessFiles } from '../shared/hostless-install.ts'
 import type { HostlessInstaller } from '../shared/hostless-step.ts'
 import type { InstallerSupport } from '../tool.ts'

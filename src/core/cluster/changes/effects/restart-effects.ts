@@ -1,0 +1,188 @@
+import { hasDefect } from '../../../chart/facts/defects.ts'
+import { competesForVolume, staysAvailable } from '../../topology/availability.ts'
+import { findDataLocation } from '../../topology/data-location.ts'
+import type { Store } from '../../topology/topology.ts'
+import type { Workload } from '../../topology/workloads.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import { isSameJson, getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
+import { type ChangeEffect, createEffect } from '../effect.ts'
+import type { EffectId } from '../effect-kinds.ts'
+import { listApproximatedChartVersions } from '../image-versions.ts'
+import { listRolloutQuotaEffects } from './rollout-quota.ts'
+import {
+  hasPodTemplateChanged,
+  findReleaseObjects,
+  countWorkloadReplicas,
+  type RenderedRelease,
+} from '../rendered-release.ts'
+import { getReleaseStore } from './stores.ts'
+
+// Predicts which pods restart when a running release is replaced by a new one, and whether the API stays
+// available. In the IDs of effects, `away` is a short interruption, and `down` an outage that lasts.
+
+/** Effects that keep the new pods from starting. */
+const fatalEffectIds: readonly EffectId[] = [
+  'store-refused',
+  'distro-refused',
+  'replicas-refused',
+  'service-removed',
+  'account-removed',
+]
+
+/** The fatal effects that stop the old pods as well. */
+const effectIdsThatStopOldPods: readonly EffectId[] = ['service-removed', 'account-removed']
+
+const placementKeys = ['nodeSelector', 'affinity', 'tolerations', 'topologySpreadConstraints']
+const securitySection = 'controlPlane.statefulSet.security'
+const rootUserId = 0
+
+/**
+ * Lists the effects of a change on the pods of the control plane and of etcd. `otherEffects` are the effects
+ * of the same change that are already known.
+ */
+export function listRestartEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  otherEffects: readonly ChangeEffect[],
+): readonly ChangeEffect[] {
+  const oldControlPlane = findReleaseObjects(oldRelease).controlPlane
+  const newControlPlane = findReleaseObjects(newRelease).controlPlane
+  const fatalEffects = otherEffects.filter(({ name: effectId }) => fatalEffectIds.includes(effectId))
+  const effects = [
+    ...listControlPlaneRestartEffects(
+      oldControlPlane,
+      newControlPlane,
+      getReleaseStore(newRelease),
+      fatalEffects,
+    ),
+    ...listVolumeAccessEffects(oldControlPlane, newControlPlane),
+    ...listRolloutQuotaEffects(oldControlPlane, newRelease),
+    ...listEtcdRestartEffects(oldRelease, newRelease),
+  ]
+  // A hash of the configuration in the pod template normally restarts the control plane. A chart with this
+  // defect hashes only a part of it.
+  const hasIncompleteHash = hasDefect(newRelease.catalog.chartVersion, 'hash-of-private-nodes-only')
+  const needsManualRestart =
+    hasIncompleteHash &&
+    !hasPodTemplateChanged(oldControlPlane, newControlPlane) &&
+    !isSameJson(oldRelease.overrides, newRelease.overrides)
+  if (needsManualRestart) effects.push(createEffect('restart-needed'))
+  return effects
+}
+
+function listControlPlaneRestartEffects(
+  oldWorkload: Workload | null,
+  newWorkload: Workload | null,
+  store: Store,
+  fatalEffects: readonly ChangeEffect[],
+): readonly ChangeEffect[] {
+  if (!hasReplicas(oldWorkload) || !hasReplicas(newWorkload)) return []
+  const hasKindChanged = oldWorkload.kind !== newWorkload.kind
+  const isApiInterrupted = !staysAvailable('controlPlane', newWorkload, store)
+  if (fatalEffects.length > 0) {
+    // The new pods never start, so the API stays up only as long as the old pods keep serving. A change of
+    // kind, such as from StatefulSet to Deployment, deletes the old pods.
+    const stopsOldPods = fatalEffects.some(({ name: effectId }) =>
+      effectIdsThatStopOldPods.includes(effectId),
+    )
+    const isApiDown = hasKindChanged || isApiInterrupted || stopsOldPods
+    return [createEffect(isApiDown ? 'api-down' : 'rollout-stuck')]
+  }
+  if (hasKindChanged) return [createEffect('workload-replaced')]
+  if (!hasPodTemplateChanged(oldWorkload, newWorkload)) return [createEffect('no-restart')]
+
+  const effects = [createEffect(isApiInterrupted ? 'api-away' : 'rolling')]
+  if (competesForVolume(newWorkload, store)) effects.push(createEffect('volume-in-use'))
+  // With SQLite, two pods matter only if they open the same file, which `volume-in-use` reports.
+  if (store !== 'sqlite' && mayRunTwoSyncers(oldWorkload, newWorkload))
+    effects.push(createEffect('two-syncers'))
+  return effects
+}
+
+/** Checks that the workload exists and is not scaled to 0. */
+function hasReplicas(workload: Workload | null): workload is Workload {
+  return countWorkloadReplicas(workload) !== 0
+}
+
+/**
+ * Checks whether two syncers may be active at once. Several replicas elect one leader, but a pod that was
+ * configured as the only replica skips that election. So the question is whether such a pod runs next to
+ * another pod.
+ */
+function mayRunTwoSyncers(oldWorkload: Workload, newWorkload: Workload): boolean {
+  // A StatefulSet stops a pod before it replaces it. But when it scales up, it first adds the new pods.
+  if (newWorkload.kind === 'StatefulSet') return oldWorkload.replicas === 1 && newWorkload.replicas > 1
+  // In a Deployment, old and new pods overlap.
+  return oldWorkload.replicas === 1 || newWorkload.replicas === 1
+}
+
+/** Reports that deployed etcd restarts, or that we cannot rule that out. */
+function listEtcdRestartEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): readonly ChangeEffect[] {
+  const oldEtcd = findReleaseObjects(oldRelease).etcd
+  const newEtcd = findReleaseObjects(newRelease).etcd
+  if (getReleaseStore(newRelease) !== 'deployed-etcd' || !oldEtcd) return []
+  const keepsQuorum = staysAvailable('etcd', oldEtcd, 'deployed-etcd')
+  if (hasPodTemplateChanged(oldEtcd, newEtcd))
+    return [createEtcdEffect(keepsQuorum ? 'etcd-rolling' : 'etcd-away')]
+  // If we lack the templates of a chart version, we approximate it with another patch release. The real chart
+  // may then have another etcd image.
+  const areChartsExact = listApproximatedChartVersions(oldRelease, newRelease).length === 0
+  if (areChartsExact) return []
+  return [createEtcdEffect(keepsQuorum ? 'etcd-perhaps-rolling' : 'etcd-perhaps-away')]
+}
+
+function createEtcdEffect(effectId: EffectId): ChangeEffect {
+  return createEffect(effectId, [], { affectedComponent: 'etcd' })
+}
+
+/** Warns if the restarted control plane may be unable to use its existing volume. */
+function listVolumeAccessEffects(
+  oldWorkload: Workload | null,
+  newWorkload: Workload | null,
+): readonly ChangeEffect[] {
+  if (!hasReplicas(oldWorkload) || !hasReplicas(newWorkload)) return []
+  if (!hasDataOnClaim(oldWorkload) || !hasDataOnClaim(newWorkload)) return []
+  return [
+    ...listPlacementEffects(oldWorkload.podSpec, newWorkload.podSpec),
+    ...listFileOwnerEffects(oldWorkload.podSpec, newWorkload.podSpec),
+  ]
+}
+
+function hasDataOnClaim(workload: Workload): boolean {
+  const { kind } = findDataLocation(workload)
+  const hasClaimPerPod = kind === 'claims'
+  const hasOneSharedClaim = kind === 'claim'
+  return hasClaimPerPod || hasOneSharedClaim
+}
+
+/** New scheduling rules may exclude the zone of the volume. */
+function listPlacementEffects(oldPod: JsonObject, newPod: JsonObject): readonly ChangeEffect[] {
+  const changedKeys = placementKeys.filter((key) => !isSameJson(oldPod[key] ?? null, newPod[key] ?? null))
+  if (changedKeys.length === 0) return []
+  const changedPaths = changedKeys.map((key) => splitDottedPath(`controlPlane.statefulSet.scheduling.${key}`))
+  return [createEffect('placement-changed', changedPaths)]
+}
+
+/**
+ * A new user other than root may lack access to the files. With fsGroup, the kubelet makes them readable and
+ * writable for the group.
+ */
+function listFileOwnerEffects(oldPod: JsonObject, newPod: JsonObject): readonly ChangeEffect[] {
+  const newUserId = readUserId(newPod)
+  const hasFsGroup = getAtPath(newPod, splitDottedPath('securityContext.fsGroup')) !== undefined
+  const canAccessFiles = newUserId === readUserId(oldPod) || newUserId === rootUserId || hasFsGroup
+  if (canAccessFiles) return []
+  const paths = [
+    splitDottedPath(`${securitySection}.containerSecurityContext.runAsUser`),
+    splitDottedPath(securitySection),
+  ]
+  return [createEffect('files-of-another-user', paths)]
+}
+
+function readUserId(pod: JsonObject): number {
+  const containerUserId = getAtPath(pod, splitDottedPath('containers.0.securityContext.runAsUser'))
+  return Number(containerUserId ?? getAtPath(pod, splitDottedPath('securityContext.runAsUser')) ?? rootUserId)
+}
