@@ -14,28 +14,28 @@ const program = 'vcluster-wizard'
  */
 const layers = [
   // Apart, so that `--help` loads none of the others.
-  { name: 'cli-messages', modules: ['cli/usage-error', 'cli/safe-text'] },
-  { name: 'core-yaml', modules: ['core/text/values/yaml'] },
-  { name: 'core-import', modules: ['core/exchange/import/import-text'] },
+  { name: 'cli-messages', modules: ['src/cli/usage-error.ts', 'src/cli/safe-text.ts'] },
+  { name: 'core-yaml', modules: ['src/core/text/values/yaml.ts'] },
+  { name: 'core-import', modules: ['src/core/exchange/import/import-text.ts'] },
   {
     name: 'core-render',
     modules: [
-      'core/chart/render-config',
-      'core/chart/load-version',
-      'core/checks/language/kubernetes',
-      'core/cluster/secrets/redact',
+      'src/core/chart/render-config.ts',
+      'src/core/chart/load-version.ts',
+      'src/core/checks/language/kubernetes.ts',
+      'src/core/cluster/secrets/redact.ts',
     ],
   },
   {
     name: 'cli-common',
     modules: [
-      'cli/batch',
-      'cli/input/charts',
-      'cli/input/remarks',
-      'cli/options/common',
-      'cli/options/define-command',
-      'cli/secrets/hide-secrets',
-      'cli/secrets/known-secrets',
+      'src/cli/batch.ts',
+      'src/cli/input/charts.ts',
+      'src/cli/input/remarks.ts',
+      'src/cli/options/common.ts',
+      'src/cli/options/define-command.ts',
+      'src/cli/secrets/hide-secrets.ts',
+      'src/cli/secrets/known-secrets.ts',
     ],
   },
 ]
@@ -95,7 +95,7 @@ export default defineConfig({
             { name: 'version', test: /[/\\]package\.json$/ },
             ...layers.map(({ name, modules }) => ({
               name,
-              test: (id: string) => modules.some((module) => normalizePath(id).endsWith(`/src/${module}.ts`)),
+              test: (id: string) => modules.some((module) => normalizePath(id).endsWith(`/${module}`)),
             })),
           ],
         },

@@ -1,5 +1,7 @@
+import { posix } from 'node:path'
 import { expect, test } from 'vitest'
 import { type Import, importsOf, readSources } from '../scripts/test/runner/imports.ts'
+import { groupItems } from './core/text/values/group-by.ts'
 
 /**
  * The folders and packages that each folder may import at run time. Type imports are exempt, and all of the
@@ -560,6 +562,20 @@ test('the core imports neither the diagnosis nor repositories', () => {
       isCore(file) && imports.some((item) => isBehindEntry(item.file ?? '') && !isCore(item.file ?? '')),
   )
   expect(uses.map(([file]) => file)).toEqual([])
+})
+
+test('a folder of repositories imports only earlier ones, even types', () => {
+  const folders = ['trace', 'import', 'fields', 'assess', 'compare', 'edit', 'index.ts']
+  const getRank = (file: string): number => folders.indexOf(/^repositories\/([^/]+)/.exec(file)?.[1] ?? '')
+  const backwards = files
+    .filter((file) => file.startsWith('repositories/'))
+    .filter((file) => graph.get(file)?.some((item) => getRank(item.file ?? '') > getRank(file)))
+  expect(backwards).toEqual([])
+})
+
+test('no folder has more than 35 source files', () => {
+  const filesByFolder = groupItems(files, (file) => posix.dirname(file))
+  expect([...filesByFolder].filter(([, { length }]) => length > 35).map(([folder]) => folder)).toEqual([])
 })
 
 test('cluster and runbook modules import nothing from the rules, not even types', () => {
