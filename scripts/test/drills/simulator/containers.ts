@@ -76,6 +76,7 @@ async function waitsForEtcd({ client, pod, allPods }: PodContext): Promise<boole
   if (app !== 'vcluster') return false
   await client.send('POST', `/api/v1/namespaces/${namespace}/secrets`, {
     metadata: { name: `${release}-certs` },
+    stringData: { 'ca.crt': 'simulated', 'ca.key': 'simulated' },
   })
   const etcd = await client.get<StatefulSet>(
     `/apis/apps/v1/namespaces/${namespace}/statefulsets/${release}-etcd`,
