@@ -4,6 +4,7 @@ import release10 from './release-1.0.0.json'
 import release12 from './release-1.2.0.json'
 import release13 from './release-1.3.0.json'
 import release14 from './release-1.4.0.json'
+import release15 from './release-1.5.2.json'
 
 // Version 1.0.0 has the library of the fourth release, and promised its command line too. Each JSON file has
 // what that build printed.
@@ -22,6 +23,7 @@ describe.each([
   ['1.2.0', release12],
   ['1.3.0', release13],
   ['1.4.0', release14],
+  ['1.5.2', release15],
 ])('as in %s,', (_, recorded) => {
   test.each(Object.entries(recorded.options))('%s has its options', async (command, options) => {
     const { out, code } = await tryRun([command, '--help'])

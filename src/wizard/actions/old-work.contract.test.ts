@@ -33,7 +33,7 @@ const recorded = (name: string): unknown[] =>
     .map((line): unknown => JSON.parse(line))
 
 /** With what each release read from its links. */
-const saved = ['1.1.0', '1.2.0', '1.3.0', '1.4.0'].flatMap(
+const saved = ['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.2'].flatMap(
   (version) => recorded(`saved-${version}`) as Line[],
 )
 
@@ -78,6 +78,7 @@ test.each([
   ['no-bucket', 'Bucket URL', 'bucket', 's3://ab'],
   ['production of 1.3.0', 'Region', 'region', 'eu'],
   ['production of 1.4.0', 'Region', 'region', 'eu'],
+  ['production of 1.5.2', 'Region', 'region', 'eu'],
 ])('%s takes an edit of %s, and has nothing left to fill in', (id, title, key, text) => {
   const edited = filled(draftOf(id), title, text)
   expect(readBackupJobSettings(edited.overrides)).toEqual({
