@@ -24,6 +24,12 @@ test.each<[command: string, chart: string, isChanged: boolean]>([
   expect(/helm (?:rollback|upgrade)/.test(answer)).toBe(isChanged)
 })
 
+test("a command never has our release's name and another release's namespace", () => {
+  const answer = diagnose(`${locked}\n$ helm history board -n tools\n${formatHistory('grafana-4.2.0')}`)
+  expect(answer).toContain('--namespace=tools')
+  expect(answer).not.toContain('shop --namespace=tools')
+})
+
 test.each<[chart: string, text: string, more: Partial<DiagnosisInput>]>([
   ['an unknown chart', conflict, { values: null }],
   ['a local folder', `$ helm upgrade shop ./vcluster -n team\n${conflict}`, {}],

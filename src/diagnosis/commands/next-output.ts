@@ -54,7 +54,9 @@ function guessCluster(subject: SubjectOfLine, { knownClusters }: OutputWithClust
   const isOutsideVcluster = subject.role === 'other'
   if (isOutsideVcluster || knownClusters.size !== 1) return null
   const [onlyCluster] = knownClusters.values()
-  return onlyCluster ?? null
+  const isOtherRelease =
+    subject.kind === 'release' && subject.name !== undefined && subject.name !== onlyCluster?.name
+  return isOtherRelease ? null : (onlyCluster ?? null)
 }
 
 /** Works out the values of placeholders such as `$NS` and `$POD`. `cluster` may be a guess. */
