@@ -78,6 +78,7 @@ export const areas: Readonly<Record<string, Area>> = {
     sources: ['core/cluster/secrets/**'],
     tests: [
       ...within('core/cluster/secrets', 'names parts in-text **/*'),
+      ...within('core/exchange/share', 'not-secret address'),
       'wizard/actions/no-password.contract',
     ],
   },

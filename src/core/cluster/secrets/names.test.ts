@@ -38,7 +38,7 @@ test.each<[string, (word: string) => boolean, string, string]>([
   [
     'a secret value',
     couldBeLiteralSecret,
-    'a$(b) $(b)a ${a:-bc} a<B> <B>a a{{b}} $oidc.tokens $a1.token true1',
+    'a$(b) $(b)a a${b} ${a:-bc} a<B> <B>a a{{b}} $oidc.tokens $a1.token true1',
     '␣ ** $() $(cat␣a) ${} ${ab:-} $AB <> <a␣b> <A␣B> {{}} ${{␣a␣}} $oidc.token $dex.github.clientSecret REPLACE-ME ␣true␣',
   ],
   [

@@ -12,7 +12,7 @@ import { isSameJson } from '../../text/values/tree.ts'
 import { dumpYaml, dumpManifests } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import expectations from './cases/expected.json' with { type: 'json' }
-import { importText } from './import-text.ts'
+import { importMergedValues, importText } from './import-text.ts'
 import type { ImportOptions, ImportResult } from './result.ts'
 import { summary } from './summary.fixture.ts'
 import { endsOf, runsOf } from '../../../testing/test-depth.setup.ts'
@@ -311,4 +311,14 @@ test('finds the lines of values that are written in HCL', async () => {
   expect(
     ['controlPlane.coredns.enabled', 'controlPlane.proxy', 'telemetry.enabled', 'sync'].map(lineOf),
   ).toEqual([5, 4, 10, undefined])
+})
+
+test.each([
+  { limit: '1 MiB', json: JSON.stringify({ a: 'x'.repeat(2 ** 20) }) },
+  { limit: '100 levels', json: `${'{"a":'.repeat(101)}{}${'}'.repeat(101)}` },
+])('values that are merged from several files have the limit of $limit too', async ({ limit, json }) => {
+  const chart = { name: 'vcluster', version: '0.36.1', versionSource: '' }
+  const values = JSON.parse(json) as JsonObject
+  const result = await importMergedValues({ kind: 'flux', title: 'a', values, chart, release: {}, notes: [] })
+  expect(result.ok || result.message).toContain(limit)
 })
