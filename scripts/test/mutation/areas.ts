@@ -61,7 +61,7 @@ export const areas: Readonly<Record<string, Area>> = {
     tests: within(
       'core/operate/plan',
       `upgrades automation steps/effect-steps steps/preparations recovery/recovery-steps files.contract
-      findings.contract scenarios.contract steps/upgrade-steps plan wrong-cluster.contract table`,
+      findings.contract scenarios.contract steps/upgrade-steps plan wrong-cluster.contract table **/*`,
     ),
   },
   fleets: {
@@ -146,7 +146,13 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   'write-back': {
     sources: ['repositories/edit/**'],
-    tests: ['repositories/edit/*', 'wizard/delivery/second-change.contract'],
+    tests: [
+      'repositories/edit/**/*',
+      'repositories/assess/*',
+      'cli/lint/old-backup-job',
+      'cli/secrets/values-from-secrets',
+      'wizard/delivery/second-change.contract',
+    ],
   },
   origins: {
     sources: ['core/chart/origins/**'],
