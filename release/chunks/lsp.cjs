@@ -1,4 +1,4 @@
 "use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./cli-common.cjs");var t=/^(?:--stdio|--clientProcessId(?:=\d+)?|\d+)$/,n=e.n({usage:`Shows the findings of "lint" while you type, in every editor that speaks the Language Server Protocol.
 
-Usage: vcluster-wizard lsp [options]`,options:{charts:e.a},details:`Editors start this command, and talk to it over standard input and output. docs/editors.md has the settings for them. It uses the rules and
+Usage: vcluster-wizard lsp [options]`,options:{charts:e.u},details:`Editors start this command, and talk to it over standard input and output. docs/editors.md has the settings for them. It uses the rules and
 defaults of your team, as "lint" does.`,run:async(e,t)=>{let{serveEditor:n}=await Promise.resolve().then(()=>require("./serve-editor.cjs"));return n(t)}}),r={...n,run:(e,r)=>{let i=e.filter((n,r)=>e[r-1]===`--charts`||!t.test(n));return n.run(i,r)}};exports.lspCommand=r;

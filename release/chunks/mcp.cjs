@@ -1,4 +1,4 @@
 "use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./cli-common.cjs");var t=e.n({usage:`Gives assistants the checks of this tool, over the Model Context Protocol.
 
-Usage: vcluster-wizard mcp [options]`,options:{charts:e.a},details:`Assistants start this command, and talk to it over standard input and output. docs/editors.md has the settings for them. It reads only what
+Usage: vcluster-wizard mcp [options]`,options:{charts:e.u},details:`Assistants start this command, and talk to it over standard input and output. docs/editors.md has the settings for them. It reads only what
 the assistant sends and the packages of --charts, starts no program and writes no file.`,run:async(e,t)=>{let{serveAssistant:n}=await Promise.resolve().then(()=>require("./serve-assistant.cjs"));return await n(t),0}});exports.mcpCommand=t;
