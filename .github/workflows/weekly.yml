@@ -27,6 +27,33 @@ jobs:
       - run: npm run test:exhaustive
       - run: npm run fuzz -- --seed "$SEED"
       - run: npm audit --audit-level=high
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-15, windows-2025]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version-file: .nvmrc
+      - run: npm ci
+      - name: npm start serves the page
+        shell: bash
+        # The runner ends the server with the job.
+        run: |
+          npm start -- --port 5173 --strictPort > "$RUNNER_TEMP/start.log" 2>&1 &
+          trap 'cat "$RUNNER_TEMP/start.log"' EXIT
+          for _ in $(seq 60); do
+            curl --silent http://localhost:5173/ | grep '<title>vCluster Wizard' && exit 0
+            sleep 2
+          done
+          exit 1
+      - run: npm test
   drills:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

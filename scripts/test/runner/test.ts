@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { parseArgs } from 'node:util'
+import type { JsonTestResults } from 'vitest/reporters'
 import { buildClockEnv } from '../../../src/testing/clock.setup.ts'
 import { affectedTests, changedFiles } from './affected-tests.ts'
 import { readSources } from './imports.ts'
@@ -10,7 +11,7 @@ import { isTest, laterTestsInCi, usualTests } from './tiers.ts'
 /**
  * Runs one of the three tiers of checks; CONTRIBUTING.md describes them. The last line is
  * `N passed, N failed`, where a check without separate cases, such as the linter, counts as one. If a
- * step could not run, `, N skipped` follows.
+ * step or test lacks a program, `, N skipped` follows.
  */
 
 const flag = { type: 'boolean' } as const
@@ -39,8 +40,16 @@ const vitest = (files: readonly string[]): Step => ({
     ...files,
   ],
   count() {
-    const { numPassedTests = 0, numFailedTests = 0 } = report('unit') as Record<string, number>
-    return { passed: numPassedTests, failed: numFailedTests }
+    const {
+      numPassedTests = 0,
+      numFailedTests = 0,
+      testResults = [],
+    } = report('unit') as Partial<JsonTestResults>
+    // Tests of another tier are skipped too, but do not count.
+    const skippedTests = testResults
+      .flatMap((file) => file.assertionResults)
+      .filter(({ meta }) => 'missingTool' in meta)
+    return { passed: numPassedTests, failed: numFailedTests, skipped: skippedTests.length }
   },
 })
 
@@ -161,7 +170,7 @@ Object.assign(process.env, buildClockEnv())
 process.env['GOGC'] = '400'
 const tallies = await runSteps(stepsToRun(), (isExhaustive ? 60 : 20) * 60_000)
 for (const note of notes) console.log(note)
-for (const [name, tally] of tallies) if (tally.skipped) console.log(`SKIPPED ${name}`)
+for (const [name, tally] of tallies) if (tally.skipped) console.log(`SKIPPED ${name}: ${tally.skipped}`)
 for (const [name, { failed }] of tallies) if (failed > 0) console.log(`FAILED ${name}: ${failed}`)
 const sum = (key: keyof Tally): number =>
   [...tallies.values()].reduce((total, tally) => total + (tally[key] ?? 0), 0)

@@ -57,7 +57,10 @@ export function afterGitApply(
       writeFileSync(join(cwd, name), text)
     }
     for (const { text } of patches)
-      execFileSync('git', ['apply', '-p1', '--whitespace=nowarn'], { cwd, input: text })
+      execFileSync('git', ['-c', 'core.autocrlf=false', 'apply', '-p1', '--whitespace=nowarn'], {
+        cwd,
+        input: text,
+      })
     return files.map((file) => ({ ...file, text: readFileSync(join(cwd, file.name), 'utf8') }))
   } finally {
     rmSync(cwd, { recursive: true })

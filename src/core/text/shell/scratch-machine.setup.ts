@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
 import { spawnSync } from '../../../testing/child-process.setup.ts'
 import { callFaults } from './call-faults.fixture.ts'
+import { skipWithout } from '../../../testing/system-tools.setup.ts'
 
 export type Texts = Readonly<Record<string, string>>
 
@@ -76,6 +77,7 @@ ${Object.entries({ ...usualStandIns, ...standIns })
  *   `option --NAME "$@"` for the value of an option.
  */
 export function scratchMachine(given: Texts, standIns: Texts = {}) {
+  skipWithout('gnu')
   const root = mkdtempSync(join(tmpdir(), 'scratch-'))
   onTestFinished(() => {
     for (const path of [root, `${root}.count`]) rmSync(path, { recursive: true, force: true })

@@ -57,7 +57,7 @@ function run(shell: string, script: string, failing = 'nothing') {
   return { status, calls: stderr }
 }
 
-const shells = ['bash', 'zsh'].filter((shell) => spawnSync(shell, ['-c', ':']).status === 0)
+const shells = spawnSync('zsh', ['-c', ':']).status === 0 ? ['bash', 'zsh'] : ['bash']
 
 describe.each(shells)('a shared procedure in %s', (shell) => {
   // "re" is part of many words in the commands, and the long name moves their line breaks.

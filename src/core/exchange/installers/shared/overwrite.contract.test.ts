@@ -3,26 +3,22 @@ import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
 import { saveStandaloneValuesCommand, buildStandaloneUpgradeCommand } from '../standalone/commands.ts'
 import { terraformOverrideCommands } from '../terraform/install.ts'
 
-// Standalone runs only on Linux, and its commands use options of GNU.
-test.runIf(process.platform === 'linux')(
-  'Standalone keeps all earlier settings, and does not restart without new ones',
-  () => {
-    const machine = scratchMachine(
-      { 'a.yaml': 'a', 'b.yaml': 'b' },
-      { curl: ':', sh: ':', systemctl: 'echo "$1"' },
-    )
-    machine.run(`${saveStandaloneValuesCommand} <<END\nfirst\nEND`)
-    const outputs = ['a.yaml', 'missing.yaml', 'b.yaml'].map(
-      (file) => machine.run(buildStandaloneUpgradeCommand('shop', '0.36.1', file).text).out,
-    )
-    expect(outputs).toEqual(['restart\n', '', 'restart\n'])
-    expect(machine.files('etc/vcluster')).toEqual({
-      'vcluster.yaml': 'b',
-      'vcluster.yaml.~1~': 'first\n',
-      'vcluster.yaml.~2~': 'a',
-    })
-  },
-)
+test('Standalone keeps all earlier settings, and does not restart without new ones', () => {
+  const machine = scratchMachine(
+    { 'a.yaml': 'a', 'b.yaml': 'b' },
+    { curl: ':', sh: ':', systemctl: 'echo "$1"' },
+  )
+  machine.run(`${saveStandaloneValuesCommand} <<END\nfirst\nEND`)
+  const outputs = ['a.yaml', 'missing.yaml', 'b.yaml'].map(
+    (file) => machine.run(buildStandaloneUpgradeCommand('shop', '0.36.1', file).text).out,
+  )
+  expect(outputs).toEqual(['restart\n', '', 'restart\n'])
+  expect(machine.files('etc/vcluster')).toEqual({
+    'vcluster.yaml': 'b',
+    'vcluster.yaml.~1~': 'first\n',
+    'vcluster.yaml.~2~': 'a',
+  })
+})
 
 test('the first member for Terraform touches no file of the user, and leaves none behind', () => {
   const files = { 'main.tf': 'mine', 'override.tf': 'mine', 'values.yaml': 'mine' }
