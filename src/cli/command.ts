@@ -3,6 +3,7 @@ import {
   type ChartRenderEncoders,
   type DeriveOptions,
   type FileEncoding,
+  type RepairedText,
   defaultConfig,
   defaultKubeVersion,
 } from '../core/index.ts'
@@ -17,9 +18,8 @@ import type { KnownSecrets } from './secrets/known-secrets.ts'
 // input and output (`Io`), and the services of Node.js that the core lacks.
 
 /** The text of a file, and its name in messages. */
-export interface NamedText {
+export interface NamedText extends RepairedText {
   readonly name: string
-  readonly text: string
   /**
    * The encoding of the file; null for a binary file, whose `text` is empty. It may be missing if a caller
    * passed the text instead of a file.
@@ -71,6 +71,8 @@ export interface ReadingIo {
    * real files.
    */
   readonly folder?: string
+  /** Only where the shell does not expand `*.yaml`. */
+  readonly expandWildcards?: (pattern: string) => readonly string[]
   /** The files in a folder and its subfolders; null if it is not a folder. */
   listFilesRecursively?(folder: string): Promise<readonly FolderEntry[] | null>
   /** Shows the progress of a long command, replacing the previous text; missing if nobody watches. */

@@ -29,6 +29,14 @@ export const fileRules = {
     id: fileRuleIds.valueKeyTwice,
     ...getRepeatedKeyRuleFields(),
   },
+  damagedLineEnds: {
+    ...fileRuleDefaults,
+    docs: ['https://yaml.org/spec/1.2.2/#54-line-break-characters'],
+    id: fileRuleIds.lineEndsDamaged,
+    severity: 'warning',
+    title: 'Damaged line ends',
+    why: 'On Windows, the editor of vCluster Wizard 1.6.0 and earlier ended each line in CR CR LF. A tool that reads the extra CR as a blank line changes scripts and other block strings.',
+  },
   uncheckedPart: {
     ...fileRuleDefaults,
     docs: [],

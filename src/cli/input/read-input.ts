@@ -1,4 +1,4 @@
-import { decodeFile } from '../../core/index.ts'
+import { decodeFile, repairLineEnds } from '../../core/index.ts'
 import type { NamedText, PathOrText, ReadingIo } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 
@@ -17,7 +17,7 @@ export async function readPathOrText(io: ReadingIo, input: PathOrText): Promise<
   const namedText =
     typeof input === 'string'
       ? await readTextFile(io, input)
-      : { ...input, text: input.text.replace(byteOrderMarkPattern, '') }
+      : { ...input, ...repairLineEnds(input.text.replace(byteOrderMarkPattern, '')) }
   io.secrets?.addInput(namedText.text, namedText.name)
   return namedText
 }

@@ -8,6 +8,7 @@ import {
   parseKubeVersion,
   type Release,
   type RunningReleaseState,
+  repairLineEnds,
 } from '../../core/index.ts'
 import {
   chartVersionSchema,
@@ -122,8 +123,9 @@ async function listRedactedFindings(
   chart: LoadedChart,
   runningRelease: RunningReleaseState | null,
 ): Promise<Json> {
-  const valuesText = request.values
-  const { importResult, release } = await importValues(request, chart)
+  const unnamedFile = { name: '', ...repairLineEnds(request.values) }
+  const valuesText = unnamedFile.text
+  const { importResult, release } = await importValues({ ...request, values: valuesText }, chart)
   const { platform, nodes, zones, licence, intent: purpose } = request.cluster
   const purposeFields = toStoredPurpose(purpose)
   const cluster = {
@@ -136,7 +138,6 @@ async function listRedactedFindings(
     previous: runningRelease,
   }
   const configFields = { chart: chart.catalog.minor, release, cluster }
-  const unnamedFile = { name: '', text: valuesText }
   const { config, findings } = checkValues(importResult, configFields, chart, {
     files: [unnamedFile],
     team: null,

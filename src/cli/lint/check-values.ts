@@ -26,6 +26,7 @@ import { type ValuesAndFolderFiles, collectFixSafetyContext } from './fix-safety
 import { runRulesHidingAssumedNamespace, type AssumedReleaseParts } from './assumed-namespace.ts'
 import type { ConfigWithoutValues } from './config-without-values.ts'
 import { addNewerChartAdvice } from './newer-chart.ts'
+import { listLineEndFindings } from './line-ends.ts'
 
 // The heart of `lint`: runs the rules on the imported values of one release, and adds the findings about the
 // file itself.
@@ -81,9 +82,15 @@ export function checkValues(
   const valueFindings = ruleResults.findings.map((finding) =>
     downgradeIfPossiblySet(finding, importResult, deriveOptions.unreadablePaths ?? []),
   )
+  const lineEndFindings = applyTeamPolicyToFindings(listLineEndFindings(options.files), options.team)
   return {
     config,
-    findings: buildFinalFindings(importResult, valueFindings, options.team, importResult.missingChartVersion),
+    findings: buildFinalFindings(
+      importResult,
+      [...lineEndFindings, ...valueFindings],
+      options.team,
+      importResult.missingChartVersion,
+    ),
     manualHostChecks: ruleResults.manualHostChecks,
     hostCheckResults: ruleResults.hostCheckResults,
   }

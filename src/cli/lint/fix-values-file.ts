@@ -22,6 +22,7 @@ import { runRulesHidingAssumedNamespace } from './assumed-namespace.ts'
 import type { LoadedRelease } from '../input/load-release.ts'
 import { chooseImportTarget } from '../input/charts.ts'
 import { getLintExitCode, type ReportOptions } from './options.ts'
+import { describeLineEndRepair } from './line-ends.ts'
 
 // `lint --fix` for a single file. It applies the safe fixes, prints the result or saves it (`--write`), and
 // reports the findings that remain.
@@ -149,7 +150,7 @@ async function overwriteFile(
       'its values cannot be replaced where they are. To print the fixed values, leave out --write'
     return reportWithoutFixing(request, io, reason)
   }
-  if (fixedFile.hasChanges) {
+  if (fixedFile.hasChanges || request.originalFile.damagedText) {
     const newText = request.replaceInWholeFile(fixedFile.text)
     const oldText = request.replaceInWholeFile(request.originalFile.text)
     await saveFixedFile(io, { filePath, oldText, newText })
@@ -176,6 +177,7 @@ async function reportWithoutFixing(request: FixRequest, io: Io, reason?: string)
 function printAppliedFixes(request: FixRequest, fixResult: SafeFixesResult, io: Io): void {
   const originalConfig = request.verdict.config
   const fixedConfig = fixResult.config
+  if (request.originalFile.damagedText) io.err(describeLineEndRepair(request.originalFile.name))
   for (const { rule, fix } of fixResult.applied) {
     io.err(`fixed ${rule}: ${fix?.title ?? ''}\n`)
   }

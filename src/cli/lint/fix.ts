@@ -9,6 +9,8 @@ import type { ClusterFixes } from './repair-repository.ts'
 import { formatLintReport } from './report.ts'
 import type { LintTarget, LintTargets } from './folder-targets.ts'
 import { computeSafeFixes } from './compute-safe-fixes.ts'
+import { describeLineEndRepair } from './line-ends.ts'
+import { saveFixedFile } from './fix-values-file.ts'
 
 // Runs `lint --fix`. The command scans its FILE and FOLDER arguments for virtual clusters. Each virtual
 // cluster that the scan finds is a "target".
@@ -89,6 +91,10 @@ async function fixAllAndLintAgain(
   const fixExitCodes: ExitCode[] = []
 
   // 1. Fix the targets in repositories. Each repository is written once, with the fixes of all its targets.
+  await saveRepairedLineEnds(
+    targets.filter((target) => target.repository),
+    io,
+  )
   const fixesByRepository = await collectRepositoryFixes(targets, request, options, io)
   for (const [repositoryFiles, clusterFixes] of fixesByRepository) {
     const { repairRepository } = await import('./repair-repository.ts')
@@ -109,6 +115,17 @@ async function fixAllAndLintAgain(
   const lintResult = await runLint(request, { ...io, err: () => {} })
   await io.out(formatLintReport(lintResult.releases, options, lintResult.coverage))
   return fixExitCodes.includes(cannotWriteExitCode) ? cannotWriteExitCode : lintResult.exitCode
+}
+
+async function saveRepairedLineEnds(targets: readonly LintTarget[], io: Io): Promise<void> {
+  const files = targets.flatMap((target) =>
+    [target.alreadyReadFile ?? [], target.repositoryValuesFiles ?? []].flat(),
+  )
+  for (const [filePath, { text, damagedText }] of new Map(files.map((file) => [file.name, file]))) {
+    if (damagedText === undefined) continue
+    await saveFixedFile(io, { filePath, oldText: text, newText: text })
+    io.err(describeLineEndRepair(filePath))
+  }
 }
 
 /**

@@ -116,11 +116,11 @@ function toLintTarget(importedCluster: ImportedCluster, folderFiles: readonly Na
 
 function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readonly NamedFile[]): LintTarget {
   const { file, releaseIdInFile, uniqueLabel, isInstallerFound } = importedCluster
-  const { name, text, encoding } = file
+  const { name, text, encoding, damagedText } = file
   const target: LintTarget = {
     filePath: name,
     // A binary or unread file has no encoding, and its `text` is empty. `lint` must read such a file itself.
-    alreadyReadFile: encoding ? { name, text, encoding } : undefined,
+    alreadyReadFile: encoding ? { name, text, encoding, damagedText } : undefined,
     cluster: { uniqueLabel, isInstallerFound },
     folderFiles,
   }

@@ -44,10 +44,11 @@ export const lintCommand = defineCommand({
       await runBatch(io, 'lint')
       return 0
     }
-    assertFixOptionsFit(options, filesAndFolders)
+    const paths = filesAndFolders.flatMap((path) => io.expandWildcards?.(path) ?? path)
+    assertFixOptionsFit(options, paths)
     const { output, verbose, all, write = false } = options
     const reportOptions: ReportOptions = { output, verbose, all, colours: io.colours, secrets: io.secrets }
-    const input: LintInput = { ...options, paths: filesAndFolders }
+    const input: LintInput = { ...options, paths }
     if (!options.fix) return printFindings(input, reportOptions, io)
     const { fixFiles } = await import('./fix.ts')
     return fixFiles(input, { ...reportOptions, write }, io)

@@ -4,6 +4,7 @@ import type { Io } from '../command.ts'
 import type { LintedRelease } from '../lint/check.ts'
 import { isPrintedByDefault, locateFindings, type LocatedFinding } from '../lint/locate.ts'
 import { runLint } from '../operations/lint.ts'
+import { lineEndFix } from '../lint/line-ends.ts'
 
 // For the language server: runs `lint` on a document that is open in an editor, and applies fixes to its
 // text.
@@ -77,10 +78,13 @@ export async function applyFixToText(documentFinding: DocumentFinding, fix: Fix)
   const isDocumentReadable = config !== null && importResult.ok
   if (!isDocumentReadable) return null
 
+  const [inputFile] = loadedRelease.inputFiles
+  if (inputFile && fix === lineEndFix) return loadedRelease.replaceInWholeFile(inputFile.text)
+
   const { text } = fix.patch
   if (text !== undefined) {
     if (importResult.isValuesFile) return loadedRelease.replaceInWholeFile(text)
-    const fileText = loadedRelease.inputFiles[0]?.text ?? ''
+    const fileText = inputFile?.text ?? ''
     const file = await updateInstallerFile(fileText, {
       release: config.release.name,
       values: text,

@@ -1,11 +1,7 @@
 import { describeVersionFromHeader } from '../../core/exchange/import/index.ts'
 import { escapeMarkdownText } from '../../core/operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
-import {
-  restoreByteOrderMark,
-  describeOtherChangedReleases,
-  listManualInstructions,
-} from './describe-edits.ts'
+import { restoreStoredText, describeOtherChangedReleases, listManualInstructions } from './describe-edits.ts'
 import { findVersionLine } from './line-edits.ts'
 import {
   computeNewFileValues,
@@ -80,7 +76,7 @@ export async function computeFilesForReadyUpgrades(
   for (const { cluster } of blockedTasks) upgradedLabels.delete(cluster.uniqueLabel)
   const outdatedClusters = allClusters.filter(({ upgradeState }) => upgradeState !== 'latest')
   return {
-    files: changedFiles.map((file) => restoreByteOrderMark(file, openedFiles)),
+    files: changedFiles.map((file) => restoreStoredText(file, openedFiles)),
     leftOut: outdatedClusters
       .map(({ uniqueLabel }) => uniqueLabel)
       .filter((label) => !upgradedLabels.has(label)),

@@ -33,10 +33,17 @@ import type { BlockedEditTask } from './write-back.ts'
 
 // Part 1: the Git patch.
 
-/** Restores the byte order mark that a changed file has on disk, so that the patch applies. */
-export function restoreByteOrderMark(changedFile: ChangedFile, files: readonly NamedFile[]): ChangedFile {
-  const mark = files.find(({ name }) => name === changedFile.name)?.hasByteOrderMark ? '\ufeff' : ''
-  return { ...changedFile, before: mark + changedFile.before, after: mark + changedFile.after }
+/** Restores the byte order mark and line ends that a changed file has on disk, so that the patch applies. */
+export function restoreStoredText(changedFile: ChangedFile, files: readonly NamedFile[]): ChangedFile {
+  const file = files.find(({ name }) => name === changedFile.name)
+  const mark = file?.hasByteOrderMark ? '\ufeff' : ''
+  // The first patch repairs the line ends, so a later one does not find them.
+  const damagedText = changedFile.before === file?.text ? file.damagedText : undefined
+  return {
+    ...changedFile,
+    before: mark + (damagedText ?? changedFile.before),
+    after: mark + changedFile.after,
+  }
 }
 
 /**

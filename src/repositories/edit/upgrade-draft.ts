@@ -1,6 +1,6 @@
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { ChangedFile } from './report/markdown.ts'
-import { listManualInstructions, restoreByteOrderMark } from './describe-edits.ts'
+import { listManualInstructions, restoreStoredText } from './describe-edits.ts'
 import { type ClusterUpgradePlan, listDesiredStates } from './desired-states.ts'
 import { suggestFilesForSettings } from './draft-edits.ts'
 import { analyseFileSharing } from './file-sharing.ts'
@@ -49,7 +49,7 @@ export async function draftUpgrade(
     desiredStates,
     allFilesBefore,
     allFilesAfter: result.files,
-    changedFiles: result.changedFiles.map((file) => restoreByteOrderMark(file, originalFiles)),
+    changedFiles: result.changedFiles.map((file) => restoreStoredText(file, originalFiles)),
     blockedTasks: result.blockedTasks,
     otherChangedReleases: result.otherChangedReleases,
   }

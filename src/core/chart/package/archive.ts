@@ -51,10 +51,11 @@ const byteOrderMark = [0xef, 0xbb, 0xbf]
 
 /** Unpacks a chart package. The names of the files are relative to its single top-level folder. */
 export function readTgz(data: Uint8Array): ChartPackageFile[] {
+  assertArchiveSize(data.length)
   const files: ChartPackageFile[] = []
   // A path that is too long for the header comes from the previous entry. Otherwise, `longPath` is empty.
   let longPath = ''
-  for (const entry of readTarEntries(gunzip(data))) {
+  for (const entry of readTarEntries(isPlainTar(data) ? data : gunzip(data))) {
     const filePath = longPath || entry.shortPath
     if (regularFileFlags.includes(entry.typeFlag)) files.push(toChartFile(entry, filePath))
     longPath = readLongPathOfNextEntry(entry)
@@ -62,14 +63,24 @@ export function readTgz(data: Uint8Array): ChartPackageFile[] {
   return files
 }
 
+function assertArchiveSize(byteCount: number): void {
+  if (byteCount > maxArchiveBytes)
+    throw new ChartRejection(t`The package contains more than ${maxArchiveBytes / bytesPerMiB} MiB.`)
+}
+
+const tarMagicOffset = 257
+
+/** Safari unpacks a downloaded `.tgz` to a `.tar`. */
+const isPlainTar = (data: Uint8Array): boolean =>
+  String.fromCharCode(...data.subarray(tarMagicOffset, tarMagicOffset + 'ustar'.length)) === 'ustar'
+
 /** Unpacks in steps, so that a small file that expands without end is detected early. */
 function gunzip(data: Uint8Array): Uint8Array {
   const chunks: Uint8Array[] = []
   let unpackedBytes = 0
   const unzip = new Gunzip((chunk) => {
     unpackedBytes += chunk.length
-    if (unpackedBytes > maxArchiveBytes)
-      throw new ChartRejection(t`The package contains more than ${maxArchiveBytes / bytesPerMiB} MiB.`)
+    assertArchiveSize(unpackedBytes)
     chunks.push(chunk)
   })
   try {

@@ -2,6 +2,7 @@
 export const fileRuleIds = {
   valuesUnreadable: 'values-unreadable',
   valueKeyTwice: 'value-key-twice',
+  lineEndsDamaged: 'line-ends-damaged',
   fileNotChecked: 'file-not-checked',
   namespaceOccupied: 'namespace-occupied',
   chartNewerThanRules: 'chart-newer-than-rules',

@@ -13,6 +13,8 @@ import { isWithinLinkSizeLimits, linkContentSchema } from './config-schema.ts'
 import { createNotSecretMark } from '../../cluster/secrets/marks.ts'
 import { completeNotSecretMarks } from '../../cluster/secrets/stored-marks.ts'
 import { isNewerThanRules, resolveVersion } from '../../chart/releases/resolve-version.ts'
+import { convertToLf, hasDamagedLineEnds } from '../../text/values/line-ends.ts'
+import { describeRepairedLineEnds } from './repair-line-ends.ts'
 
 // Restores a config from the URL fragment of a shared link. A link stores only what differs from a base
 // config, under one-letter keys. It may come from a stranger, so all of it is validated.
@@ -98,13 +100,15 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     m: mutes = {},
     s: notSecretPaths = [],
     p: place = {},
-    n: { note = '', file: valuesFileText = '' } = {},
+    n: { note = '', file: storedText = '' } = {},
     x: rawOmittedContent,
   } = result.data
   // A later wizard may have built in a minor version that is a package here.
   const packageId = isNewerThanRules(linkChart) ? resolveVersion(linkChart).id : null
   const chart = packageId ?? findNearestMinor(linkChart, offeredMinors)
   if (chart === null) return createFailure('invalid', t`No available chart version can open this link.`)
+  const isDamaged = hasDamagedLineEnds(storedText)
+  const valuesFileText = isDamaged ? convertToLf(storedText) : storedText
   // A link has either the values, or a whole values file with its comments.
   const hasValuesFile = valuesFileText !== ''
   const parsed = hasValuesFile ? readValues(valuesFileText) : { ok: true as const, values: linkValues }
@@ -136,6 +140,7 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     ...(omittedContent ? listIncompleteUrlWarnings(omittedContent, config) : []),
     ...explainChartChange(packageId ?? linkChart, chart),
     ...explainOmittedSecrets(config),
+    ...(isDamaged ? [describeRepairedLineEnds()] : []),
   ]
   const senderNote = note.trim()
   return {

@@ -168,3 +168,4 @@ export function encodeAddressBarFragment(config: Config, base: LinkBase): string
   const fragment = writeFragment(linkContent)
   return describeExceededLimit(linkContent, fragment) === null ? fragment : null
 }
+export { describeRepairedLineEnds, repairConfigLineEnds } from './repair-line-ends.ts'

@@ -1,12 +1,12 @@
 import { decodeUtf8 } from '../go/encodings.ts'
+import { type RepairedText, repairLineEnds } from './line-ends.ts'
 
 // Turns the bytes of an opened file into text, and detects its encoding.
 
 /** Helm reads only `utf-8`. */
 export type FileEncoding = 'utf-8' | 'utf-16' | 'windows-1252'
 
-export interface DecodedFile {
-  readonly text: string
+export interface DecodedFile extends RepairedText {
   readonly encoding: FileEncoding
   /**
    * The file starts with a UTF-8 byte order mark. The mark is not in `text`, but a diff that edits the file's
@@ -47,7 +47,7 @@ const binaryPatternsByEncoding: Readonly<Record<FileEncoding, RegExp>> = {
 
 /**
  * Returns the text of a file in UTF-8, UTF-16 or the encoding of old Windows editors, without its byte order
- * mark. Returns null if it is not text.
+ * mark or damaged line ends. Returns null if it is not text.
  */
 export function decodeFile(bytes: Uint8Array): DecodedFile | null {
   const byteOrder = detectUtf16ByteOrder(bytes)
@@ -59,7 +59,7 @@ export function decodeFile(bytes: Uint8Array): DecodedFile | null {
   const text = textWithMark.replace(/^\ufeff/, '')
   if (binaryPatternsByEncoding[encoding].test(text)) return null
   const hasUtf8Mark = encoding === 'utf-8' && hasBytes(bytes, utf8ByteOrderMark)
-  return hasUtf8Mark ? { text, encoding, hasByteOrderMark: true } : { text, encoding }
+  return { ...repairLineEnds(text), encoding, ...(hasUtf8Mark && { hasByteOrderMark: true }) }
 }
 
 /**

@@ -4,6 +4,7 @@ import { getAtPath } from '../../../core/text/values/tree.ts'
 import { readValues } from '../../../core/text/values/yaml.ts'
 import type { JsonObject } from '../../../core/text/json.ts'
 import type { FileEncoding } from '../../../core/text/values/decode-file.ts'
+import type { RepairedText } from '../../../core/text/values/line-ends.ts'
 import type { UnreadReason } from './unread.ts'
 import { isImportAboutVcluster } from './judge-import.ts'
 import { getFileNameHint } from './recognise-values.ts'
@@ -11,10 +12,9 @@ import { getFileNameHint } from './recognise-values.ts'
 // Imports a single file if it is about vCluster. A repository has many other YAML files, and values files
 // have no `kind`, so the decision relies on names and typical keys.
 
-export interface NamedFile {
+export interface NamedFile extends RepairedText {
   /** The path as the user sees it, such as `../repo/apps/values.yaml`. */
   readonly name: string
-  readonly text: string
   /** Null if the file is binary or was not read. Its text is then empty. */
   readonly encoding?: FileEncoding | null | undefined
   readonly hasByteOrderMark?: true

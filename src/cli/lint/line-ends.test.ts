@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest'
+import { tryRun } from '../try-run.fixture.ts'
+
+const values = `# Small, vCluster 0.36.1
+# Name shop, namespace team.
+controlPlane:
+  statefulSet:
+    annotations:
+      script: |
+        one
+        two
+`
+const release = `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: shop, namespace: team}
+spec:
+  chart: {spec: {chart: vcluster, version: 0.36.1}}
+`
+const damage = (text) => text.replaceAll('\n', '\r\r\n')
+
+test('a file with CR CR LF renders like the intact one, with its header', async () => {
+  const render = (text) => tryRun(['render', '-f', 'v.yaml'], { 'v.yaml': text })
+  expect(await render(damage(values))).toEqual(await render(values))
+})
+
+test.each([
+  { path: 'r/v.yaml', text: values },
+  { path: 'r', text: release },
+])('lint $path warns about CR CR LF, and --fix saves CRLF', async ({ path, text }) => {
+  const files = { 'r/v.yaml': damage(text), 'r/kustomization.yaml': 'resources: [v.yaml]' }
+  expect((await tryRun(['lint', path], files)).out.match(/warning line-ends-damaged/g)).toHaveLength(1)
+  const writeFile = async (name, newText) => void (files[name] = newText)
+  const { out } = await tryRun(['lint', path, '--fix', '--write'], files, { writeFile })
+  expect(files['r/v.yaml']).toBe(text.replaceAll('\n', '\r\n'))
+  expect(out).not.toContain('line-ends-damaged')
+})

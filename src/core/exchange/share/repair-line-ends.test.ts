@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { defaultConfig } from '../../config.ts'
+import { readValues } from '../../text/values/yaml.ts'
+import { decodeLink, encodeLink, repairConfigLineEnds } from './index.ts'
+
+const text = '# Ours\nscripts:\n  - |\n    one\n\n    two\n'
+const damagedText = text.replaceAll('\n', '\r\r\n')
+const damaged = { ...defaultConfig, text: damagedText, overrides: readValues(damagedText).values }
+
+test('a draft with CR CR LF gets its scripts back, and keeps later edits of the form', () => {
+  const overrides = { scripts: ['new', ...damaged.overrides.scripts] }
+  expect(repairConfigLineEnds({ ...damaged, overrides })).toEqual({
+    ...defaultConfig,
+    text,
+    overrides: { scripts: ['new', 'one\n\ntwo\n'] },
+  })
+})
+
+test('a link with CR CR LF is repaired, and says so', () => {
+  const { fragment } = encodeLink(damaged, defaultConfig, {}, { withComments: true })
+  expect(decodeLink(fragment, defaultConfig)).toMatchObject({
+    config: { text, overrides: { scripts: ['one\n\ntwo\n'] } },
+    warnings: [expect.stringContaining('line ends')],
+  })
+})
