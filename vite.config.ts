@@ -46,9 +46,12 @@ const contentSecurityPolicy = (scripts: string): string =>
     `trusted-types ${policies.join(' ')}`,
   ].join('; ')
 
-/** Hashes of the page's inline scripts. The policy blocks all other inline scripts. */
+/**
+ * Hashes of the page's inline scripts. The policy blocks all other inline scripts. A browser converts CRLF to
+ * LF before it computes a hash.
+ */
 const hashes = (html: string): string =>
-  [...html.matchAll(/<script>([\s\S]*?)<\/script>/g)]
+  [...html.replaceAll('\r\n', '\n').matchAll(/<script>([\s\S]*?)<\/script>/g)]
     .map(([, script = '']) => ` 'sha256-${createHash('sha256').update(script).digest('base64')}'`)
     .join('')
 
@@ -71,7 +74,7 @@ export default defineConfig({
   base: './',
   plugins: [
     withoutExamples(),
-    react(),
+    react({ jsxImportSource: '#jsx' }),
     prerender(),
     preloadFirst(),
     lateScripts,

@@ -18,6 +18,7 @@ export default defineConfig({
     // Failures show whole values.
     chaiConfig: { truncateThreshold: 1000 },
     env: buildClockEnv(),
+    setupFiles: ['src/testing/running-test.setup.ts'],
     coverage: {
       include: ['src/**/*.{ts,tsx}'],
       exclude: ['**/*.{test,bench,arbitrary,fixture,setup,d}.{ts,tsx}', 'src/i18n/*/**'],
@@ -48,7 +49,7 @@ export default defineConfig({
           // For development, React records a stack trace with every element.
           alias: { 'react/jsx-runtime': productionJsx },
         },
-        oxc: { jsx: { runtime: 'automatic', development: false } },
+        oxc: { jsx: { runtime: 'automatic', development: false, importSource: '#jsx' } },
       },
       {
         extends: true,

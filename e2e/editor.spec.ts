@@ -1,17 +1,20 @@
 import type { Locator, Page } from '@playwright/test'
 import { faultsIn } from './looks.ts'
-import { expect, test, type Wizard } from './page.ts'
+import { expect, test, type Wizard, cursorKeys, editorVisitor } from './page.ts'
+
+test.use(editorVisitor)
 
 const pane = (page: Page): Locator => page.getByTestId('code-pane')
 const suggestions = (page: Page): Locator => page.locator('.suggest-widget.visible')
+/** Its role is `listitem` on Windows, and `option` elsewhere. */
 const suggestion = (page: Page, name: string): Locator =>
-  suggestions(page).getByRole('option', { name: new RegExp(`^${name}(,|$)`) })
+  suggestions(page).getByLabel(new RegExp(`^${name}(,|$)`))
 const errors = (page: Page): Locator => page.locator('.squiggly-error')
 
 /** Moves the cursor to the end of the text. */
 async function enter(page: Page): Promise<void> {
   await pane(page).locator('textarea, .native-edit-context').first().focus()
-  await page.keyboard.press('ControlOrMeta+End')
+  await page.keyboard.press(cursorKeys.toEnd)
 }
 
 /** Replaces the text by pasting, because the editor would indent typed lines. */
@@ -66,7 +69,7 @@ test('text and form stay in sync, with one undo history and a stable cursor @jou
 }) => {
   await write(page, text)
   await expect(replicas(wizard)).toHaveValue('2')
-  await page.keyboard.press('ControlOrMeta+Home')
+  await page.keyboard.press(cursorKeys.toStart)
   await page.keyboard.press('Shift+End')
   await replicas(wizard).fill('3')
   await replicas(wizard).blur()
@@ -156,7 +159,7 @@ test('marks an unknown key once and renames it with the keyboard in one undo ste
 
 test('fixes a finding in the editor after previewing removed settings', async ({ wizard, page }) => {
   await write(page, 'sleepMode:\n  enabled: true\n')
-  await page.keyboard.press('ControlOrMeta+Home')
+  await page.keyboard.press(cursorKeys.toStart)
   await expect(errors(page)).toHaveCount(1)
   await fix(page, 'Remove sleepMode…')
   const dialog = page.getByRole('dialog', { name: 'Remove sleepMode' })

@@ -28,6 +28,22 @@ test('without rules and output, the form still works, and a reload restores them
   await expect(small).toBeChecked()
 })
 
+test('without the picture, the values can still be copied', async ({ wizard, page }) => {
+  // Only the picture asks for the height of the window.
+  await page.addInitScript(() => {
+    const match = matchMedia.bind(window)
+    window.matchMedia = (query) => {
+      if (query === '(max-height: 719px)') throw new Error('planted')
+      return match(query)
+    }
+  })
+  await wizard.open('distro')
+  await expect(page.getByRole('banner').getByText(says)).toBeVisible()
+  await wizard.whole()
+  expect(await wizard.values()).toContain('controlPlane:')
+  wizard.complaints.length = 0
+})
+
 test('reports that the code for accept comments is missing', async ({ wizard, page }) => {
   await page.route(fileOf('apply-team-file'), (route) => route.abort())
   await page.route(fileOf('editor'), (route) => route.abort())

@@ -7,6 +7,21 @@ import { test as base } from './clock.ts'
  */
 const isIconWithoutNetwork = /net::ERR_INTERNET_DISCONNECTED \S+\/favicon\.svg$/
 
+/** Monaco chooses its line ends and keys by the user agent. */
+const windowsVisitor = {
+  userAgent:
+    'Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Safari/537.36',
+}
+
+const isMac = process.platform === 'darwin'
+
+/** On a Mac, the browser's own keys would not fit those of Monaco for Windows. */
+export const editorVisitor = isMac ? {} : windowsVisitor
+
+export const cursorKeys = isMac
+  ? { toStart: 'Meta+ArrowUp', toEnd: 'Meta+ArrowDown' }
+  : { toStart: 'Control+Home', toEnd: 'Control+End' }
+
 /** Operates the wizard in a browser through its visible texts. */
 export class Wizard {
   /** Requests to other hosts. */
@@ -157,7 +172,8 @@ export class Wizard {
     await this.output.getByRole('button', { name: /^Cop/ }).first().click()
     const copied = () => this.page.evaluate(() => navigator.clipboard.readText())
     await expect.poll(copied).not.toBe('nothing yet')
-    return copied()
+    // The clipboard of Windows converts line ends.
+    return process.platform === 'win32' ? (await copied()).replaceAll('\r\n', '\n') : copied()
   }
 
   /** Checks that there were no requests to other hosts and no errors. */

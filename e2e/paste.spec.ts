@@ -1,7 +1,9 @@
 import type { Page } from '@playwright/test'
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import { expect, test } from './page.ts'
+import { expect, test, cursorKeys, editorVisitor } from './page.ts'
+
+test.use(editorVisitor)
 
 const snippet = `controlPlane:
   distro:
@@ -16,11 +18,11 @@ const snippet = `controlPlane:
 `
 const sentence = /It adds 1 setting, and changes \S+replicas \(controlPlane\) from 3 to 5\./
 
-async function paste(page: Page, text: string, selectionKey = 'End'): Promise<void> {
+async function paste(page: Page, text: string, selectionKey = cursorKeys.toEnd): Promise<void> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
   await page.locator('[data-values-editor]').locator('textarea, .native-edit-context').first().focus()
-  await page.keyboard.press(`ControlOrMeta+${selectionKey}`)
+  await page.keyboard.press(selectionKey)
   await page.keyboard.press('ControlOrMeta+v')
 }
 
@@ -59,11 +61,15 @@ test('a typo in a list item and an abandoned key are reported at their lines', a
   await paste(
     page,
     'controlPlane:\n  statefulSet:\n    env:\n      - name: A\n        value: b\n        vaule: c\n',
-    'a',
+    'ControlOrMeta+a',
   )
   await expect(page.getByRole('alert').filter({ hasText: 'Line 6' })).toBeVisible()
   await expect(page.locator('.squiggly-error')).toHaveCount(1)
-  await paste(page, 'controlPlane:\n  statefulSet:\n    highAvailability:\n      replicas: 1\n      ', 'a')
+  await paste(
+    page,
+    'controlPlane:\n  statefulSet:\n    highAvailability:\n      replicas: 1\n      ',
+    'ControlOrMeta+a',
+  )
   await page.keyboard.type('lea')
   await expect(page.locator('.suggest-widget.visible')).toBeVisible()
   await expect(page.getByText('Helm rejects this file')).toHaveCount(0)

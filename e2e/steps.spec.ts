@@ -1,5 +1,5 @@
 import { expectFit } from './overflow.ts'
-import { expect, test, type Wizard } from './page.ts'
+import { expect, test, type Wizard, cursorKeys } from './page.ts'
 
 /** Accessible name of the focused element. */
 const focused = (wizard: Wizard): Promise<string> =>
@@ -108,7 +108,7 @@ test('in a narrow form, components are blocks, and nothing scrolls sideways', as
 test('a fix with a long path does not cover the text of its finding', async ({ wizard, page }) => {
   await wizard.open('findings')
   await page.getByTestId('code-pane').locator('textarea, .native-edit-context').first().focus()
-  await page.keyboard.press('ControlOrMeta+End')
+  await page.keyboard.press(cursorKeys.toEnd)
   await page.keyboard.insertText(
     'integrations: {externalSecrets: {sync: {toHost: {externalSecrets: {x: 1}}}}}',
   )

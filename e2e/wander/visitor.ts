@@ -3,6 +3,7 @@ import { isScalar, parseDocument } from 'yaml'
 import type { Wizard } from '../page.ts'
 import { type Action, titleOf, type Visit } from './actions.ts'
 import { expectStill, expectTabToNext, expectTidy, kindsIn, painted } from './laws.ts'
+import { cursorKeys } from '../page.ts'
 
 const texts = ':is(input[type=text], input[role=spinbutton], textarea):not([readonly])'
 const isPhone = (page: Page): boolean => (page.viewportSize()?.width ?? 0) <= 900
@@ -72,7 +73,7 @@ async function enterLine({ page, output }: Wizard, file: string, line: number): 
   }
   const pane = page.getByTestId('code-pane')
   await pane.locator('textarea, .native-edit-context').first().focus()
-  for (const key of ['ControlOrMeta+Home', ...Array.from({ length: line - 1 }, () => 'ArrowDown'), 'End'])
+  for (const key of [cursorKeys.toStart, ...Array.from({ length: line - 1 }, () => 'ArrowDown'), 'End'])
     await page.keyboard.press(key)
   return pane
 }

@@ -125,13 +125,13 @@ async function restoreTabState(
 
 async function loadTabConfig(storedConfig: Json): Promise<Config | null> {
   const { readTabConfig } = await importDraftsModule()
-  return keepIfChartAvailable(readTabConfig(storedConfig))
+  return openStoredConfig(readTabConfig(storedConfig))
 }
 
 async function loadDraftConfig(draftId: string): Promise<Config | null> {
   if (readLocalStorage(buildDraftStorageKey(draftId)) === null) return null
   const { loadDraft } = await importDraftsModule()
-  return keepIfChartAvailable(loadDraft(draftId)?.config)
+  return openStoredConfig(loadDraft(draftId)?.config)
 }
 
 /** Loads the latest draft for which this browser wrote the given link into the URL. */
@@ -143,14 +143,14 @@ async function loadDraftOfLink(link: string): Promise<Config | null> {
   if (!draftIds.some(isDraftOfLink)) return null
   const { listRecentDrafts } = await importDraftsModule()
   const draft = listRecentDrafts().find(({ id }) => isDraftOfLink(id))
-  return keepIfChartAvailable(draft?.config)
+  return openStoredConfig(draft?.config)
 }
 
-/** Returns the configuration if its chart is built in, or is a package that can be loaded; otherwise null. */
-async function keepIfChartAvailable(config: Config | null | undefined): Promise<Config | null> {
+/** Returns null unless the chart is built in, or is a package that can be loaded. */
+async function openStoredConfig(config: Config | null | undefined): Promise<Config | null> {
   if (!config) return null
-  if (chartMinorsNewestFirst.includes(config.chart)) return config
-  if (!isChartPackageId(config.chart)) return null
-  const loadedChart = await loadBuiltInOrPackagedChart(config.chart)
-  return loadedChart ? config : null
+  const isChartAvailable =
+    chartMinorsNewestFirst.includes(config.chart) ||
+    (isChartPackageId(config.chart) && (await loadBuiltInOrPackagedChart(config.chart)) !== null)
+  return isChartAvailable ? (await importDraftsModule()).repairOpenedWork(config) : null
 }

@@ -73,7 +73,9 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
   useDisplayProps(editor, props)
   // By itself, Monaco would draw the first lines in a later frame.
   useEffect(() => editor?.render(), [editor])
-  return <div ref={container} style={{ position: 'absolute', inset: 0 }} data-testid="code-pane" />
+  return (
+    <div ref={container} translate="no" style={{ position: 'absolute', inset: 0 }} data-testid="code-pane" />
+  )
 }
 
 /** Creates the editor in `container`, keeps its text up to date, and reports what the user does in it. */

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { t } from '../i18n/index.ts'
-import { updateModelText } from './create-editor.ts'
+import { updateModelText, createYamlModel } from './create-editor.ts'
 import './editor.css'
 import { editorFont, monaco } from './monaco.ts'
 import { stripBomAndCrlf } from './text.ts'
@@ -102,8 +102,6 @@ function keepAccessibleName(editor: monaco.editor.IStandaloneCodeEditor, ariaLab
   editor.onDidChangeConfiguration(restoreName)
 }
 
-const createYamlModel = (text: string): Model => monaco.editor.createModel(text, 'yaml')
-
 export interface DiffPaneProps {
   /** The start of the accessible name, such as "Values". */
   readonly label: string
@@ -133,5 +131,7 @@ export default function DiffPane(props: DiffPaneProps): React.JSX.Element {
     [diffEditor, comparisonKey, before, after],
   )
   useEffect(() => monaco.editor.setTheme(`wizard-${theme}`), [theme])
-  return <div ref={container} style={{ position: 'absolute', inset: 0 }} data-testid="diff-pane" />
+  return (
+    <div ref={container} translate="no" style={{ position: 'absolute', inset: 0 }} data-testid="diff-pane" />
+  )
 }

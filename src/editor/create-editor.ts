@@ -12,6 +12,7 @@ function createPopupLayer(container: HTMLElement): HTMLElement {
   const popupLayer = document.createElement('div')
   // Monaco's styles depend on this class.
   popupLayer.className = 'monaco-editor'
+  popupLayer.translate = false
   popupLayer.style.position = 'absolute'
   const region = container.closest('section') ?? document.body
   region.append(popupLayer)
@@ -76,13 +77,20 @@ const yamlEditorOptions: monaco.editor.IStandaloneEditorConstructionOptions = {
   },
 }
 
+/** Monaco would give a text without line ends those of the system, but our offsets and edits assume LF. */
+export function createYamlModel(text: string): monaco.editor.ITextModel {
+  const model = monaco.editor.createModel(text, 'yaml')
+  model.setEOL(monaco.editor.EndOfLineSequence.LF)
+  return model
+}
+
 /** Creates a YAML editor. Tab leaves it until the user types. */
 export function createEditor(
   container: HTMLElement,
   { label, canWrite }: { readonly label: string; readonly canWrite: boolean },
 ): Editor {
   const popupLayer = createPopupLayer(container)
-  const model = monaco.editor.createModel('', 'yaml')
+  const model = createYamlModel('')
   const editor = monaco.editor.create(container, {
     ...yamlEditorOptions,
     model,

@@ -36,6 +36,11 @@ test('uses the existing line endings for typed lines', () => {
   expect(restoreFileFormat('a: 1\nb: 2\n', 'a: 1\r\n')).toBe('a: 1\r\nb: 2\r\n')
 })
 
+test('an edit leaves the other lines of a file with mixed line endings alone', () => {
+  expect(restoreFileFormat('a\nb\nc!\nd\n', '\ufeffa\r\nb\nc\r\nd\n')).toBe('\ufeffa\r\nb\nc!\r\nd\n')
+  expect(restoreFileFormat('a\nc\n', 'a\r\nb\r\nc\n')).toBe('a\r\nc\n')
+})
+
 test('escapes Markdown and HTML', () => {
   const range = { startLine: 1, startColumn: 1, endLine: 1, endColumn: 2 }
   const lines = ['a_b.*', 'See [x](javascript:1) <img>', 'Type: map']

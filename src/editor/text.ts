@@ -9,6 +9,9 @@ const markdownSyntaxPattern = /[\\`*_{}[\]()#+\-.!|<>~&:]/g
 /** The editor would display a byte order mark (BOM) as a character. */
 const byteOrderMark = '\ufeff'
 
+/** Also matches the damaged form CR CR LF. The lookbehind keeps the search linear. */
+const crlfPattern = /(?<!\r)\r+\n/g
+
 /** In Markdown, two spaces at the end of a line force a line break. */
 const markdownLineBreak = '  \n'
 
@@ -25,13 +28,31 @@ function escapeMarkdown(text: string): string {
 /** Returns a text as the editor holds it: with LF line endings and without a byte order mark. */
 export function stripBomAndCrlf(text: string): string {
   const textWithoutMark = text.startsWith(byteOrderMark) ? text.slice(byteOrderMark.length) : text
-  return textWithoutMark.replaceAll('\r\n', '\n')
+  return textWithoutMark.replaceAll(crlfPattern, '\n').replaceAll('\r', '\n')
 }
 
-/** Restores the line endings and byte order mark of the original text. */
+/**
+ * Restores the line endings and byte order mark of the original text. Only the edited part is replaced,
+ * because a file may mix line endings.
+ */
 export function restoreFileFormat(editorText: string, originalText: string): string {
-  const withLineEndings = originalText.includes('\r\n') ? editorText.replaceAll('\n', '\r\n') : editorText
-  return originalText.startsWith(byteOrderMark) ? byteOrderMark + withLineEndings : withLineEndings
+  const edit = findMinimalEdit(stripBomAndCrlf(originalText), editorText)
+  if (!edit) return originalText
+  const lineEnd = /\r?\n/.exec(originalText)?.[0] ?? '\n'
+  return (
+    originalText.slice(0, findOriginalOffset(originalText, edit.start)) +
+    edit.text.replaceAll('\n', lineEnd) +
+    originalText.slice(findOriginalOffset(originalText, edit.end))
+  )
+}
+
+function findOriginalOffset(originalText: string, editorOffset: number): number {
+  let offset = editorOffset + (originalText.startsWith(byteOrderMark) ? byteOrderMark.length : 0)
+  for (const { index, 0: lineEnd } of originalText.matchAll(crlfPattern)) {
+    if (index >= offset) break
+    offset += lineEnd.length - 1
+  }
+  return offset
 }
 
 /** Replaces the text between the offsets `start` and `end`. */

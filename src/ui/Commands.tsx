@@ -11,6 +11,8 @@ export interface CommandBlockProps {
   readonly text: string
   /** Describes the expected output. */
   readonly note?: string | undefined
+  /** Says that the commands need another shell. */
+  readonly shellNote?: string | undefined
 }
 
 /** Matches an option such as `-n` or `--dry-run`. The group keeps the options in the result of `split`. */
@@ -47,18 +49,19 @@ function getFirstLine(text: string): string {
   return line.replace(/ \\$/, '')
 }
 
-function renderExpectedOutput(expectedOutput: string | undefined): React.ReactNode {
-  return expectedOutput && <p className={styles['note']}>{expectedOutput}</p>
+function renderNote(note: string | undefined): React.ReactNode {
+  return note && <p className={styles['note']}>{note}</p>
 }
 
 /** Commands with a copy button and the expected output. */
-export const CommandBlock = ({ text, note }: CommandBlockProps): React.JSX.Element => (
+export const CommandBlock = ({ text, note, shellNote }: CommandBlockProps): React.JSX.Element => (
   <div className={styles['command']}>
     {renderCode(text)}
     <div className={styles['copy']}>
       <CopyButton getText={() => text} contentName={copyButtonAriaLabels.command(getFirstLine(text))} />
     </div>
-    {renderExpectedOutput(note)}
+    {renderNote(shellNote)}
+    {renderNote(note)}
   </div>
 )
 
@@ -92,7 +95,7 @@ const FoldedScript = ({ title, text, mutatingCommands, note }: FoldedScriptProps
         ))}
       </figure>
     )}
-    {renderExpectedOutput(note)}
+    {renderNote(note)}
   </div>
 )
 

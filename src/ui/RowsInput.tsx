@@ -143,7 +143,7 @@ function useRowActions({ columns, rows, onChange }: RowsInputProps) {
 }
 
 /** The inputs of one row, one for each column. */
-function RowCells(props: RowCellsProps): React.ReactNode {
+function RowCells(props: RowCellsProps): React.JSX.Element[] {
   const { row, rowIndex, rowNoun, columns, isDefault, invalidCell, actions } = props
   const rowNumber = rowIndex + 1
   return columns.map((column, columnIndex) => {

@@ -34,7 +34,9 @@ export function SuggestInput({ suggestions, ...inputProps }: SuggestInputProps):
     isSelected: value === inputProps.value,
     content: (
       <>
-        <span className={styles['value']}>{value}</span>{' '}
+        <span className={styles['value']} translate="no">
+          {value}
+        </span>{' '}
         <span className={styles['note']}>
           {isDiscouraged ? <StatusText tone="warning">{note}</StatusText> : note}
         </span>

@@ -98,7 +98,7 @@ export function Kbd({ children }: { readonly children: React.ReactNode }): React
 const afterInnerDotPattern = /(?<=\.)(?=\S)/
 
 /** Lets the paths in a text wrap after their dots. */
-export const BreakAfterDots = ({ text }: { readonly text: string }): React.ReactNode =>
+export const BreakAfterDots = ({ text }: { readonly text: string }): React.JSX.Element[] =>
   text.split(afterInnerDotPattern).map((part, index) => (
     // oxlint-disable-next-line react/no-array-index-key -- the parts have no other identity
     <Fragment key={index}>
@@ -123,7 +123,7 @@ export function PathCode({ path }: { readonly path: string }): React.JSX.Element
 export function FactSources({ sources }: { readonly sources: readonly string[] }): React.JSX.Element | null {
   if (sources.length === 0) return null
   return (
-    <ul className={styles['sources']} aria-label={messages.sources()}>
+    <ul className={styles['sources']} translate="no" aria-label={messages.sources()}>
       {sources.map((source) => {
         const url = resolveSourceUrl(source)
         return (

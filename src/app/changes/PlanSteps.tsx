@@ -12,6 +12,8 @@ import { findSettingTitle } from '../base/text/setting-title.ts'
 import { messages } from './messages.ts'
 import { downloadChangedUserFiles, downloadUserFilePatches } from './upgrade-files.ts'
 import styles from './UpgradePane.module.css'
+import { describeRequiredShell } from '../../core/operate/runbook/markdown.ts'
+import { useExportOptions } from '../base/export/export-options.ts'
 
 // Displays the steps of an upgrade plan. Each step consists of blocks, such as texts and commands, which are
 // converted here to the parts that `CommandSteps` renders.
@@ -36,8 +38,11 @@ export function PlanSteps({ steps, isFileFirst }: PlanStepsProps): React.JSX.Ele
   const backupSteps = optionalBackup ? [...steps.filter(({ id }) => id === 'check'), optionalBackup] : []
   const convert = (list: readonly PlanStep[]) => list.map((step) => toCommandStep(step, isFileFirst))
   const joinsFirstSteps = optionalBackup && requiredSteps[1]?.id === 'edit-files'
+  const { shell } = useExportOptions()
   return (
     <>
+      {/* The steps share variables and files, so all of them must run in one shell. */}
+      {shell === 'powershell' && steps.length > 0 && <p>{describeRequiredShell()}</p>}
       <CollapsedSteps title={t`Optional: back up first`} steps={convert(backupSteps)} />
       <CommandSteps
         steps={joinsFirstSteps ? joinCheckAndEdit(convert(requiredSteps)) : convert(requiredSteps)}

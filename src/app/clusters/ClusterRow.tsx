@@ -109,11 +109,11 @@ function chooseHealthTone({ runningHealth, driftDescription }: AssessedCluster):
 }
 
 /** Says whether the cluster's vCluster version is still supported. */
-function VersionSupport({ cluster: { support } }: ClusterProps): React.ReactNode {
+function VersionSupport({ cluster: { support } }: ClusterProps): React.JSX.Element {
   const supportText = support && formatSupportStatus(support, formatShortDate)
-  if (!support || !supportText) return '–'
+  if (!support || !supportText) return <>–</>
   const tone = tonesBySupportState[support.state]
-  return tone === 'plain' ? supportText : <StatusText tone={tone}>{supportText}</StatusText>
+  return tone === 'plain' ? <>{supportText}</> : <StatusText tone={tone}>{supportText}</StatusText>
 }
 
 /** The table row of a file that cannot be read, with the reason. */

@@ -26,7 +26,7 @@ interface LazyDiagramProps {
   readonly isOnlyForNarrowScreens?: boolean
 }
 
-export function LazyDiagram({ isOnlyForNarrowScreens = false }: LazyDiagramProps): React.ReactNode {
+export function LazyDiagram({ isOnlyForNarrowScreens = false }: LazyDiagramProps): React.JSX.Element | null {
   // The build renders this component into the HTML of the page (SSR). When React hydrates that HTML in the
   // browser, `useId` returns the same ID as in the build. So the slot is already in the document then.
   const slotId = useId()

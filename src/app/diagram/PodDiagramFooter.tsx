@@ -77,9 +77,9 @@ interface FailureHintProps {
 }
 
 /** Offers a button for each zone. Without several zones, it invites the user to click a node. */
-function FailureHint({ installation, onZoneFailure }: FailureHintProps): React.ReactNode {
+function FailureHint({ installation, onZoneFailure }: FailureHintProps): React.JSX.Element {
   const { nodes, zones } = installation
-  if (zones.length < 2) return messages.clickNodeHint()
+  if (zones.length < 2) return <>{messages.clickNodeHint()}</>
   const failZone = (zoneName: string): void => {
     const zoneNodes = nodes.filter((node) => node.zone === zoneName)
     onZoneFailure({ kind: 'nodes', nodeNames: zoneNodes.map(({ name }) => name) })

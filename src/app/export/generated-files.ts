@@ -8,7 +8,7 @@ import { computeConfigAfterAction } from '../base/state/dispatch.ts'
 import { getShownMemberState } from '../base/state/shown-cluster.ts'
 import { readSessionStorage, writeSessionStorage } from '../base/state/storage.ts'
 import { getWizardState, useWizard, deriveConfigView, type WizardState } from '../base/state/store.ts'
-import { getExportOptions, useExportOptions } from './export-options.ts'
+import { getExportOptions, useExportOptions } from '../base/export/export-options.ts'
 
 // Generates the files that the page offers for download, from its current state. The generator returns them
 // as a "delivery", which also has the install steps, and lists the secrets in the files.

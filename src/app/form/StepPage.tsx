@@ -32,13 +32,14 @@ import { StoreTable } from './questions/StoreTable.tsx'
 import { SyncTable } from './questions/SyncTable.tsx'
 import { Hardening } from './questions/Hardening.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import type { Component } from '../../ui/jsx/jsx-runtime.ts'
 
 // Renders a step of the wizard from its definition in `src/wizard`. A step consists of groups. A group has a
 // heading, a panel with rows of fields, and sometimes a table or a custom React component.
 
 /** A React component for a part of a group that is more than a list of fields. */
 interface CustomContent {
-  readonly Component: React.ComponentType<{ readonly group: FieldGroup }>
+  readonly Component: Component<{ readonly group: FieldGroup }>
   readonly position: 'replacesGroup' | 'replacesPanel' | 'abovePanel' | 'firstInPanel' | 'lastInPanel'
 }
 

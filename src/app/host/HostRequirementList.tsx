@@ -1,7 +1,6 @@
 import { useState } from 'react'
 import type { DerivedView } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { CommandBlock } from '../../ui/Commands.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { Group, LabelledRow } from '../../ui/Group.tsx'
 import { Panel, StatusText } from '../../ui/Panel.tsx'
@@ -10,6 +9,7 @@ import { getWizardState, useWizard } from '../base/state/store.ts'
 import styles from './HostDialog.module.css'
 import { countRequiredNodes } from '../base/state/host-needs.ts'
 import { hostRequirementMessages as messages } from './host-messages.ts'
+import { ShellCommands } from '../base/export/ShellCommands.tsx'
 
 // Lists the requirements that the host cluster must meet for this configuration, and whether it is known to
 // meet them.
@@ -133,11 +133,11 @@ function RequirementCommands({ requirement }: RequirementProps): React.JSX.Eleme
   const addCommandForOtherHosts = addCommand?.otherHostVariant
   return (
     <div className={styles['help']}>
-      <CommandBlock text={checkCommandText} />
+      <ShellCommands text={checkCommandText} />
       {addCommand && <p>{messages.ifMissing()}</p>}
-      {addCommand && <CommandBlock key={addCommand.label} text={addCommand.text} note={addCommand.label} />}
+      {addCommand && <ShellCommands key={addCommand.label} text={addCommand.text} note={addCommand.label} />}
       {addCommandForOtherHosts && (
-        <CommandBlock text={addCommandForOtherHosts.text} note={addCommandForOtherHosts.label} />
+        <ShellCommands text={addCommandForOtherHosts.text} note={addCommandForOtherHosts.label} />
       )}
     </div>
   )

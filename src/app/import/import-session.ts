@@ -10,6 +10,7 @@ import { type ListedRelease, parseHelmList } from './helm-list.ts'
 import type { ParsedImport } from './open-release.ts'
 import { showClusters } from './show-clusters.ts'
 import { loadChartList } from '../base/loading/site-charts.ts'
+import { warnAboutDamagedFiles } from '../base/text/damaged-line-ends.ts'
 
 // The state of the view "Open existing": the text that the user pasted or dropped, the result of parsing it,
 // and the user's answers to what the text leaves open. To "open" a release means to load its values into the
@@ -82,7 +83,10 @@ export function openImportSource(source: ImportSource): void {
  * Opens the release in a text that was pasted or dropped as a whole. If the text leaves questions open, the
  * view asks them first.
  */
-export function openImportText(text: string, file: NamedFile | null = null): void {
+export function openImportText(givenText: string, file: NamedFile | null = null): void {
+  // LF and CRLF stay. A lone CR is no line end for Git or a shell.
+  const text = givenText.replaceAll(/\r(?!\n)/g, '\n')
+  if (file) warnAboutDamagedFiles([file])
   const helmListReleases = parseHelmList(text)
   useImportState.setState({ text, ...noAnswers, ...emptyParseState, file })
   navigate('open')
@@ -102,6 +106,7 @@ export function openFromFiles(
   files: readonly NamedFile[],
   { importedRelease: imported, uniqueLabel }: ImportedCluster,
 ): void {
+  warnAboutDamagedFiles(files)
   const chartMinor = suggestImportMinor(imported, getWizardState().config.chart)
   // The cluster table has already parsed the release, so the text is only for display.
   useImportState.setState({

@@ -69,8 +69,7 @@ async function openClustersInFiles(
   const relevantFiles = files.filter(({ unreadReason }) => unreadReason !== 'other-kind')
   const onlyFile = relevantFiles.length === 1 ? relevantFiles[0] : undefined
   if (onlyFile && !onlyFile.unreadReason) {
-    const textWithUnixLineEnds = onlyFile.text.replaceAll(/\r\n?/g, '\n')
-    openImportText(textWithUnixLineEnds, onlyFile)
+    openImportText(onlyFile.text, onlyFile)
     return
   }
   await showClusters(displayName, files).catch(reportLoadFailure)

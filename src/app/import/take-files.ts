@@ -6,6 +6,7 @@ import { isChartDirectoryEntry, isChartArchive, openUserChart } from '../base/lo
 import { messages } from './file-messages.ts'
 import { openImportSource, type ImportSource } from './import-session.ts'
 import { isMultiFileImport, importChosenFiles, importDroppedFolders } from './many-files.ts'
+import { readPastedText } from '../base/text/damaged-line-ends.ts'
 
 // Decides what a dropped, pasted or chosen file or text is (a chart, a team's rules, several virtual
 // clusters, or values), and opens it accordingly.
@@ -52,7 +53,7 @@ export async function readFileForImport(file: File): Promise<ImportSource> {
   try {
     const decodedFile = decodeFile(new Uint8Array(await file.arrayBuffer()))
     if (!decodedFile) return { ok: false, message: messages.noTextFile(file.name) }
-    return { ok: true, text: normaliseLineEnds(decodedFile.text), file: { name: file.name, ...decodedFile } }
+    return { ok: true, text: decodedFile.text, file: { name: file.name, ...decodedFile } }
   } catch {
     // It is a directory, or a file that was deleted or locked. The browser does not say which.
     return { ok: false, message: messages.unreadableFile(file.name) }
@@ -78,9 +79,5 @@ async function openTeamFile(file: File): Promise<void> {
 
 function convertTextToSource(text: string): ImportSource {
   if (text.length > maxImportBytes) return { ok: false, message: messages.textTooLong() }
-  return { ok: true, text: normaliseLineEnds(text) }
-}
-
-function normaliseLineEnds(text: string): string {
-  return text.replaceAll(/\r\n?/g, '\n')
+  return { ok: true, text: readPastedText(text) }
 }

@@ -2,10 +2,10 @@ import { Fragment } from 'react'
 import type { ChecklistRow, Script } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import { useWizard, type WizardState } from '../base/state/store.ts'
-import { useExportOptions } from '../export/export-options.ts'
+import { useExportOptions } from '../base/export/export-options.ts'
 import { ScriptBlock } from './ScriptBlock.tsx'
 import styles from './InstallSteps.module.css'
-import { messages } from './messages.ts'
+import { describeNeedForBash } from '../base/export/ShellCommands.tsx'
 
 // The checklist on the Install step. It lists the requirements for the host cluster, each with a command that
 // checks it.
@@ -77,7 +77,7 @@ function ScriptWithShellHint({ script }: { readonly script: Script }): React.JSX
   return (
     <>
       <ScriptBlock script={script} isAlwaysExpanded />
-      {script.shell !== shell && <p>{messages.needsBash()}</p>}
+      {script.shell !== shell && <p>{describeNeedForBash()}</p>}
     </>
   )
 }

@@ -15,7 +15,7 @@ import { LabelledTextInput, type TextInputState } from '../base/components/Label
 import { createParserSchema } from '../base/form/field.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
-import { setExportOptions, getExportOptions, useExportOptions } from '../export/export-options.ts'
+import { setExportOptions, getExportOptions, useExportOptions } from '../base/export/export-options.ts'
 import { EmbedShareLinkCheckbox } from '../export/SaveDialog.tsx'
 import { ClusterCountChoice, FleetRepositoryField } from './ClusterCountChoice.tsx'
 import styles from './Install.module.css'

@@ -13,7 +13,7 @@ import {
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { useWizard } from '../base/state/store.ts'
-import { detectOperatingSystem } from '../export/export-options.ts'
+import { detectOperatingSystem } from '../base/export/export-options.ts'
 import { findLargestReplicaCountInValues } from '../base/state/host-needs.ts'
 import { ScriptBlock } from './ScriptBlock.tsx'
 import styles from './InstallSteps.module.css'

@@ -60,12 +60,12 @@ export function ScriptBlock({ script, isAlwaysExpanded = false }: ScriptBlockPro
 }
 
 /** Wrapped lines keep their indentation. */
-const ScriptLines = ({ text }: { readonly text: string }): React.ReactNode =>
+const ScriptLines = ({ text }: { readonly text: string }): React.JSX.Element[] | undefined =>
   text.match(linePattern)?.map((line, index) => (
     // Lines have no other identity than their position.
     // oxlint-disable-next-line react/no-array-index-key
     <span key={index} className={styles['line']} style={buildHangingIndentStyle(line)}>
-      <TextWithUnbrokenOptions text={line} />
+      {keepOptionsUnbroken(line)}
     </span>
   ))
 
@@ -73,7 +73,7 @@ const ScriptLines = ({ text }: { readonly text: string }): React.ReactNode =>
  * Puts each option into a `span`, which the style sheet keeps on one line. If an option were broken after a
  * hyphen, it would look like a different option.
  */
-const TextWithUnbrokenOptions = ({ text }: { readonly text: string }): React.ReactNode =>
+const keepOptionsUnbroken = (text: string): React.ReactNode =>
   text.split(optionPattern).map((part, index) =>
     // The captured options are at the odd indexes. Parts have no other identity than their position.
     // oxlint-disable-next-line react/no-array-index-key

@@ -3,7 +3,7 @@ import { t } from '../../i18n/index.ts'
 import { HostChecklist } from './Checklist.tsx'
 import { ScriptBlock } from './ScriptBlock.tsx'
 import styles from './InstallSteps.module.css'
-import { messages } from './messages.ts'
+import { describeNeedForBash } from '../base/export/ShellCommands.tsx'
 
 // Displays one step of the installation guide. Long and optional commands are collapsed.
 
@@ -30,7 +30,7 @@ export function StepBody({ step, needsBash }: StepBodyProps): React.JSX.Element 
   const commands = scriptText !== '' && (
     <>
       <ScriptBlock script={step.script} />
-      {needsBash && <p>{messages.needsBash()}</p>}
+      {needsBash && <p>{describeNeedForBash()}</p>}
     </>
   )
   if (optionalStepIds.has(step.id))

@@ -13,7 +13,7 @@ import { LabelledRow } from '../../ui/Group.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { setExportOptions } from '../export/export-options.ts'
+import { setExportOptions } from '../base/export/export-options.ts'
 import { messages } from './messages.ts'
 
 // The question "Install with" on the Install step. It selects the download format, for which files and

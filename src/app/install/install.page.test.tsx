@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
 import { defaultConfig, type Config } from '../../core/index.ts'
 import { findSingleInstallerFileName } from '../base/text/installer-file-name.ts'
-import { setExportOptions } from '../export/export-options.ts'
+import { setExportOptions } from '../base/export/export-options.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
 
 const named: Config = {

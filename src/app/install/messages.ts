@@ -27,7 +27,6 @@ export const messages = {
   more: () => t`More`,
   moreTools: () => t`More tools`,
   shell: () => t`Shell`,
-  needsBash: () => t`PowerShell cannot run these commands: use WSL or Git Bash.`,
   valuesLineCount: (count: number) => t`${count} lines of values`,
   whereToSave: () => t`in the folder where you run the commands`,
   copyToServer: () => t`Copy the download to the server, and run this in its folder.`,

@@ -4,6 +4,8 @@ import { Button } from '../../ui/Button.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { pasteAsText, tryMergePaste, undoMerge, useLastMerge } from './paste-snippet.ts'
 import styles from './PasteNotice.module.css'
+import { convertToLf } from '../../core/index.ts'
+import { pasteWithRepairedLineEnds } from '../base/text/damaged-line-ends.ts'
 
 /** Says what a merged paste has changed, until the next edit. It also merges what is pasted on a phone. */
 export default function PasteNotice(): React.JSX.Element {
@@ -44,9 +46,8 @@ function handlePlainEditorPaste(event: ClipboardEvent): void {
   const { target } = event
   if (!(target instanceof HTMLTextAreaElement)) return
   if (!target.closest('[data-values-editor]') || target.closest('.monaco-editor')) return
-  const text = target.value.replace(/^\ufeff/, '')
-  const toOffset = (position: number): number => Math.max(0, position - (target.value.length - text.length))
-  const snippet = event.clipboardData?.getData('text/plain') ?? ''
-  const paste = { text, start: toOffset(target.selectionStart), end: toOffset(target.selectionEnd), snippet }
+  const snippet = convertToLf(event.clipboardData?.getData('text/plain') ?? '')
+  const paste = { text: target.value, start: target.selectionStart, end: target.selectionEnd, snippet }
   if (tryMergePaste(paste)) event.preventDefault()
+  else pasteWithRepairedLineEnds(event)
 }

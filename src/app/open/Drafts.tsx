@@ -3,7 +3,13 @@ import { getLanguageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { describeConfig, isSameConfig } from '../base/text/describe-config.ts'
-import { type Draft, maxDrafts, listRecentDrafts, removeDraft } from '../base/state/drafts.ts'
+import {
+  type Draft,
+  maxDrafts,
+  listRecentDrafts,
+  removeDraft,
+  repairOpenedWork,
+} from '../base/state/drafts.ts'
 import { navigate } from '../base/routing/route.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openConfiguration } from '../import/open-release.ts'
@@ -67,7 +73,7 @@ function DraftRow({ draft, timeFormat, onDelete }: DraftRowProps): React.JSX.Ele
   return (
     <li>
       <div>
-        <b>{releaseName}</b>
+        <b translate="no">{releaseName}</b>
         <span>
           {describeConfig(draft.config)}
           {savedTimeMs !== null && (
@@ -97,7 +103,7 @@ function DraftRow({ draft, timeFormat, onDelete }: DraftRowProps): React.JSX.Ele
 }
 
 async function openDraft(draft: Draft): Promise<void> {
-  const config = await applyReplacingPackages(draft.config)
+  const config = await applyReplacingPackages(repairOpenedWork(draft.config))
   const isAlreadyOpen = isSameConfig(config, getWizardState().config)
   if (isAlreadyOpen) {
     navigate('start')

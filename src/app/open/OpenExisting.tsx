@@ -19,6 +19,7 @@ import { HelmCommandsSection } from './HelmCommandsSection.tsx'
 import { messages } from './messages.ts'
 import styles from './OpenExisting.module.css'
 import { ReleaseDetailsForm } from './ReleaseDetailsForm.tsx'
+import { pasteWithRepairedLineEnds } from '../base/text/damaged-line-ends.ts'
 
 // The view "Open existing". The user pastes a text, or chooses files, a folder or a draft. The view then
 // shows why the input cannot be read, or asks for the details that it lacks.
@@ -95,7 +96,10 @@ function ImportTextArea({ textAreaRef, text, isInvalid }: ImportTextAreaProps): 
       value={text}
       onKeyDown={() => (isTypingRef.current = true)}
       onKeyUp={() => (isTypingRef.current = false)}
-      onPaste={() => (isTypingRef.current = false)}
+      onPaste={({ nativeEvent }) => {
+        isTypingRef.current = false
+        pasteWithRepairedLineEnds(nativeEvent)
+      }}
       onChange={({ target }) => {
         if (isTypingRef.current) setTypedImportText(target.value)
         else openImportText(target.value)

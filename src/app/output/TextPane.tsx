@@ -10,13 +10,14 @@ import { isNarrowScreen } from '../base/state/output-view.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { FoldedText } from './FoldedText.tsx'
 import styles from './TextPane.module.css'
+import { restoreFileFormat, stripBomAndCrlf } from '../../editor/text.ts'
 
 // Shows a file in the output pane. It appears as plain text at once, and is replaced by the code editor once
 // that has loaded. Phones never load the editor.
 
 interface TextPaneProps extends Omit<CodePaneProps, 'theme' | 'problemMarkers' | 'languageService'> {
   /** Replaces the basic code editor, for example by one with completion. Pass a lazily loaded component. */
-  readonly editor?: React.ComponentType<CodePaneProps>
+  readonly editor?: React.ExoticComponent<CodePaneProps>
 }
 
 interface TextAreaProps {
@@ -117,12 +118,12 @@ function FocusedTextArea({ label, text, onEdit }: TextAreaProps): React.JSX.Elem
       ref={textAreaRef}
       className={styles['text']}
       aria-label={label}
-      value={text}
+      value={stripBomAndCrlf(text)}
       wrap="off"
       autoComplete="off"
       autoCapitalize="off"
       spellCheck={false}
-      onChange={(event) => onEdit(event.target.value)}
+      onChange={(event) => onEdit(restoreFileFormat(event.target.value, text))}
       onKeyDown={keepIndentation}
     />
   )

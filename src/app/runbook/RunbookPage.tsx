@@ -22,6 +22,7 @@ import styles from './RunbookPage.module.css'
 import { useShownMemberState } from '../base/state/shown-cluster.ts'
 import { FleetMemberSelect } from '../base/components/ClusterChoice.tsx'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
+import { describeRequiredShell } from '../../core/operate/runbook/markdown.ts'
 
 // The Runbook page: the commands to install, back up, upgrade, repair and remove this virtual cluster, with
 // its real names. Each section of the runbook is shown as a chapter.
@@ -102,6 +103,7 @@ function RunbookContent({ runbook }: RunbookProps): React.JSX.Element {
   useScrollToRequestedChapter()
   return (
     <>
+      <p>{describeRequiredShell()}</p>
       <Toolbar runbook={runbook} />
       <div className={styles['columns']}>
         <TableOfContents chapters={chapters} />

@@ -65,10 +65,10 @@ export function SearchResultOption({
         {result.stepTitle}{' '}
         <SettingTags needsLicence={result.needsLicence} isDeprecated={result.isDeprecated} />
       </span>
-      <span className={joinClassNames(styles['path'], guide && proseClass)}>
+      <span className={joinClassNames(styles['path'], guide && proseClass)} translate={guide ? 'yes' : 'no'}>
         <HighlightedText text={subtitle} words={highlightedWords} />
       </span>
-      <span className={joinClassNames(styles['value'], isChanged && changedValueClass)}>
+      <span className={joinClassNames(styles['value'], isChanged && changedValueClass)} translate="no">
         {formatValueColumn(result, value)}
       </span>
     </div>

@@ -106,7 +106,9 @@ export function SettingLink({ path }: { readonly path: Path }): React.JSX.Elemen
   const { keyText, description } = buildSettingRowLabel({ path, value })
   return (
     <a href={`#${formatSettingsRoute(path)}`} className={styles['link']}>
-      <span className={styles['name']}>{keyText}</span>
+      <span className={styles['name']} translate="no">
+        {keyText}
+      </span>
       <span className={styles['title']}>{description}</span>
       {isChanged && (
         <span className={styles['changed']}>

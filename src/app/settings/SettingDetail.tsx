@@ -80,7 +80,7 @@ function Breadcrumbs({ path }: PathProps): React.JSX.Element {
     path: path.slice(0, index + 1),
   }))
   return (
-    <nav aria-label={settingDetailMessages.breadcrumbsLabel()} className={styles['crumbs']}>
+    <nav aria-label={settingDetailMessages.breadcrumbsLabel()} className={styles['crumbs']} translate="no">
       <ol>
         <li>
           <a href={`#${formatSettingsRoute([])}`}>{settingDetailMessages.rootBreadcrumb()}</a>

@@ -243,7 +243,9 @@ function RowLabel(props: RowLabelProps): React.JSX.Element {
   const { keyText, description, isChanged, needsLicence, isDeprecated, errorCount, warningCount } = props
   return (
     <>
-      <span className={styles['name']}>{keyText}</span>
+      <span className={styles['name']} translate="no">
+        {keyText}
+      </span>
       {description !== '' && <span className={styles['title']}>{description}</span>}
       <span className={styles['marks']}>
         {isChanged && (

@@ -25,6 +25,8 @@ import {
   createComponentLoadedAfterPaint,
 } from '../base/loading/lazy-component.tsx'
 import { importScreen } from './lazy-views.ts'
+import { LazyPart } from '../base/components/LazyPart.tsx'
+import type { Component } from '../../ui/jsx/jsx-runtime.ts'
 
 // The pane beside the form. It has Copy and Download buttons, and a tab for each output: the values file, the
 // file for the installer, the manifests and the comparison.
@@ -45,7 +47,7 @@ interface OutputTab {
   readonly canShorten?: boolean
   /** Null reserves space until the number is known. */
   readonly count?: number | null
-  readonly Content: React.ComponentType
+  readonly Content: Component
 }
 
 const valuesTab: OutputTab = { id: 'values', title: 'values.yaml', Content: LazyValuesPane }
@@ -84,7 +86,11 @@ export function OutputPane({ layout }: { readonly layout: OutputPaneLayout }): R
         </div>
       </div>
       <TabPanel idPrefix="output" tabId={tabId} className={styles['panel']}>
-        {tabId === 'values' && <LazyDiagram />}
+        {tabId === 'values' && (
+          <LazyPart shouldHideInlineError>
+            <LazyDiagram />
+          </LazyPart>
+        )}
         <Suspense fallback={busyPlaceholder}>
           <Content />
         </Suspense>

@@ -6,7 +6,7 @@ import { useReadiness } from '../base/state/readiness.ts'
 import { useRecentAnswerLog } from '../base/state/recent-answers.ts'
 import { createSharedSelector, useDeferredSelector, useWizard } from '../base/state/store.ts'
 import { useReportedInvalidInputs } from '../base/state/invalid-inputs.ts'
-import { useExportOptions } from '../export/export-options.ts'
+import { useExportOptions } from '../base/export/export-options.ts'
 import {
   installProgramByExportFormat,
   haveAnswersCausedFindings,

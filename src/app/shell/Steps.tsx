@@ -126,7 +126,7 @@ function NavItem({ entry, isStep, isCurrent }: NavItemProps): React.JSX.Element 
 function LiveOrPrecomputedStatus({
   stepId,
   isCurrent,
-}: React.ComponentProps<typeof StepStatus>): React.ReactNode {
+}: React.ComponentProps<typeof StepStatus>): React.JSX.Element | null {
   const precomputedSummaries = usePrecomputedResults()?.summaries
   if (!precomputedSummaries) return <StepStatus stepId={stepId} isCurrent={isCurrent} />
   const summary = precomputedSummaries[stepId]
@@ -141,7 +141,7 @@ function LiveOrPrecomputedStatus({
 }
 
 /** Opens the dialog in which the user checks the configuration against their host cluster. */
-function HostClusterItem(): React.ReactNode {
+function HostClusterItem(): React.JSX.Element | null {
   const hostFacts = useWizard(({ config }) => config.host)
   const hasHostCluster = useDeploymentMode() === null
   if (!hasHostCluster) return null

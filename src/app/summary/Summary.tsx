@@ -55,7 +55,11 @@ export function SummaryRowValue({
   readonly row: SummaryRow
 }): React.JSX.Element {
   const lineCount = valueText.split('\n').length
-  const text = isCode ? <pre>{valueText}</pre> : <bdi>{valueText}</bdi>
+  const text = isCode ? (
+    <pre>{valueText}</pre>
+  ) : (
+    <bdi translate={valueText.includes(' ') ? 'yes' : 'no'}>{valueText}</bdi>
+  )
   return (
     <div className={styles['words']}>
       {lineCount > maxUncollapsedLines ? (
@@ -94,7 +98,7 @@ interface SummaryRowsProps {
   readonly marksFindings?: boolean
 }
 
-export const SummaryRows = ({ rows, marksFindings }: SummaryRowsProps): React.ReactNode =>
+export const SummaryRows = ({ rows, marksFindings }: SummaryRowsProps): React.JSX.Element | false =>
   rows.length > 0 && (
     <dl>
       {rows.map((row) => (

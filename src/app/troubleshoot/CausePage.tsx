@@ -2,7 +2,6 @@ import { useId, useRef, useState } from 'react'
 import type { Fix } from '../../core/index.ts'
 import type { CauseAnswer } from '../../diagnosis/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { CommandBlock } from '../../ui/Commands.tsx'
 import commandStyles from '../../ui/Commands.module.css'
 import { Panel } from '../../ui/Panel.tsx'
 import { FixDialog } from '../base/components/FixDialog.tsx'
@@ -32,6 +31,7 @@ import {
 import { PasteField } from './PasteField.tsx'
 import { FaultySetting } from './FaultySetting.tsx'
 import { hasOpenValuesFile } from './diagnosis-input.ts'
+import { ShellCommands } from '../base/export/ShellCommands.tsx'
 
 // The Troubleshoot page for one possible cause of an error: the setting behind it, a command that confirms
 // it, and the steps that fix it.
@@ -104,7 +104,7 @@ function CauseNote({ text }: { readonly text: string }): React.JSX.Element {
   return (
     <div className={styles['remark']}>
       <p>{hasCommand ? text.slice(0, commandStart) : text}</p>
-      {hasCommand && <CommandBlock text={text.slice(commandStart)} />}
+      {hasCommand && <ShellCommands text={text.slice(commandStart)} />}
     </div>
   )
 }
@@ -126,7 +126,7 @@ function ConfirmationCheck({ check, causeIndex }: ConfirmationCheckProps): React
       <p id={hintId}>
         <b>{messages.runToConfirm()}</b> {check.expected !== null && messages.expected(check.expected)}
       </p>
-      <CommandBlock text={check.command} />
+      <ShellCommands text={check.command} />
       <PasteField
         label={messages.output()}
         placeholder={messages.addOutput()}
@@ -205,7 +205,7 @@ function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemPr
           {messages.simulateFailure()}
         </Button>
       ) : (
-        commands.map((command) => <CommandBlock key={command} text={command} />)
+        commands.map((command) => <ShellCommands key={command} text={command} />)
       )}
       {canOpenRunbook && (
         <Button variant="link" onClick={() => openRunbookChapter(runbookChapter)}>

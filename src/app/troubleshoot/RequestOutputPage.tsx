@@ -4,7 +4,6 @@ import {
   listSymptomChoices,
   detectDeploymentModeFromValues,
 } from '../../diagnosis/index.ts'
-import { CommandBlock } from '../../ui/Commands.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import styles from './Troubleshoot.module.css'
@@ -23,6 +22,7 @@ import { PasteField } from './PasteField.tsx'
 import { FaultySetting } from './FaultySetting.tsx'
 import { Symptoms } from './Symptoms.tsx'
 import { buildDiagnosisInput } from './diagnosis-input.ts'
+import { ShellCommands } from '../base/export/ShellCommands.tsx'
 
 // The Troubleshoot page that asks for the output of one more command, because the cause is not known yet. The
 // user gets here in one of three ways:
@@ -139,7 +139,7 @@ function OutputForm({ command }: Pick<OutputRequest, 'command'>): React.JSX.Elem
     <Group title={hasCommand ? messages.runAndPasteOutput() : messages.pasteErrorMessage()}>
       {hasCommand && (
         <div id={commandElementId} className={styles['run']}>
-          <CommandBlock text={command} />
+          <ShellCommands text={command} />
         </div>
       )}
       <PasteField

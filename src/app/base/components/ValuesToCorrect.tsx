@@ -51,7 +51,7 @@ export const InvalidInputWarnings = ({
   inputs,
   onLeave,
   isInShareDialog,
-}: InvalidInputWarningsProps): React.ReactNode =>
+}: InvalidInputWarningsProps): React.JSX.Element | false =>
   inputs.length > 0 && (
     <div className={styles['stack']}>
       {inputs.map((input) => (

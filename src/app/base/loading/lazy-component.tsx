@@ -3,22 +3,23 @@ import { t } from '../../../i18n/index.ts'
 import { waitForRemainingTranslations } from '../../../i18n/languages.ts'
 import { waitForFormChunks } from './first-paint.ts'
 import styles from './Loading.module.css'
+import type { Component } from '../../../ui/jsx/jsx-runtime.ts'
 
 // Creates React components whose code is loaded on demand. They do not use `Suspense`, which would show its
 // fallback for at least 300 ms, even if the script loads faster.
 
-type ImportComponent<Props> = () => Promise<{ default: React.ComponentType<Props> }>
+type ImportComponent<Props> = () => Promise<{ default: Component<Props> }>
 
 /** A component that is loaded when it is first rendered, or when `preload` is called. */
 interface LazyComponent<Props> {
-  (props: Props): React.ReactNode
+  (props: Props): React.JSX.Element | null
   /** Loads the script once. */
-  readonly preload: () => Promise<React.ComponentType<Props>>
+  readonly preload: () => Promise<Component<Props>>
 }
 
 interface LazyOptions {
   /** What is shown while the component loads; null shows nothing. */
-  readonly fallback?: React.ReactNode
+  readonly fallback?: React.JSX.Element | null
 }
 
 interface AfterPaintOptions extends LazyOptions {
@@ -44,10 +45,10 @@ export function createLazyComponent<Props extends object>(
   importComponent: ImportComponent<Props>,
   { fallback = busyPlaceholder }: LazyOptions = {},
 ): LazyComponent<Props> {
-  let loadedComponent: React.ComponentType<Props> | null = null
-  let loadPromise: Promise<React.ComponentType<Props>> | null = null
+  let loadedComponent: Component<Props> | null = null
+  let loadPromise: Promise<Component<Props>> | null = null
 
-  function preload(): Promise<React.ComponentType<Props>> {
+  function preload(): Promise<Component<Props>> {
     loadPromise ??= waitForRemainingTranslations()
       .catch(() => {})
       .then(importComponent)
@@ -58,7 +59,7 @@ export function createLazyComponent<Props extends object>(
     return loadPromise
   }
 
-  function LoadingWrapper(props: Props): React.ReactNode {
+  function LoadingWrapper(props: Props): React.JSX.Element | null {
     const component = useLoadedComponent(loadedComponent, preload)
     return component ? createElement(component, props) : fallback
   }
@@ -79,15 +80,15 @@ export function createComponentLoadedAfterPaint<Props extends object>(
  * interrupt the first rendering to handle input.
  */
 function useLoadedComponent<Props>(
-  initialComponent: React.ComponentType<Props> | null,
-  load: () => Promise<React.ComponentType<Props>>,
-): React.ComponentType<Props> | null {
+  initialComponent: Component<Props> | null,
+  load: () => Promise<Component<Props>>,
+): Component<Props> | null {
   // A component is a function, so it must be wrapped, or React would call it to compute the state.
   const [component, setComponent] = useState(() => initialComponent)
   useEffect(() => {
     if (component) return undefined
     let isMounted = true
-    const showComponent = (loadedComponent: React.ComponentType<Props>): void => {
+    const showComponent = (loadedComponent: Component<Props>): void => {
       if (isMounted) startTransition(() => setComponent(() => loadedComponent))
     }
     const showError = (error: unknown): void => {

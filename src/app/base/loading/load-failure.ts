@@ -22,7 +22,8 @@ export function saveWorkThenReload(reload: () => void = () => location.reload())
  * down.
  */
 export const loadFailureMessages = {
-  text: () => t`Part of the wizard could not be loaded. What you see still works. Reload to get the rest.`,
+  text: () =>
+    t`Part of the wizard could not be loaded or shown. What you see still works. Reload to get the rest.`,
   reload: () => t`Reload`,
 }
 

@@ -21,7 +21,7 @@ const maxFileBytes = 20 * 1024 ** 2
 const maxFiles = 3000
 
 /** Whether a file is a packed chart. Everything else is imported as values. */
-export const isChartArchive = ({ name }: File): boolean => /\.(tgz|tar\.gz)$/.test(name)
+export const isChartArchive = ({ name }: File): boolean => /\.(tgz|tar|tar\.gz)$/.test(name)
 
 /** Whether a folder is a Helm chart. Other folders are imported as files that install vCluster. */
 export const isChartDirectoryEntry = async (folder: FileSystemDirectoryEntry): Promise<boolean> =>

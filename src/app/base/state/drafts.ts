@@ -8,7 +8,11 @@ import {
   toStoredConfig,
   type Config,
 } from '../../../core/index.ts'
-import { redactConfig } from '../../../core/exchange/share/index.ts'
+import {
+  redactConfig,
+  describeRepairedLineEnds,
+  repairConfigLineEnds,
+} from '../../../core/exchange/share/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
 // This import configures zod for the content security policy of the page.
 import '../loading/zod-config.ts'
@@ -23,6 +27,7 @@ import {
   type WriteResult,
 } from './storage.ts'
 import { initialConfig } from './initial-config.ts'
+import { notify } from './notices.ts'
 
 // Reads and writes drafts: copies of the user's work in local storage, one for each browser tab.
 //
@@ -59,6 +64,13 @@ function parseDraft(id: string, text: string): Draft | null {
 /** The draft of a tab; null if there is none that this version can read. */
 export const loadDraft = (id: string): Draft | null =>
   parseDraft(id, readLocalStorage(buildDraftStorageKey(id)) ?? '')
+
+/** Repairs what an earlier version has damaged in the work that the user opens, and says so. */
+export function repairOpenedWork(config: Config): Config {
+  const repairedConfig = repairConfigLineEnds(config)
+  if (repairedConfig !== config) notify({ tone: 'warning', text: describeRepairedLineEnds() })
+  return repairedConfig
+}
 
 /** Maximum number of drafts. The oldest are deleted first. */
 export const maxDrafts = 20

@@ -13,6 +13,7 @@ import { MultilineField } from './TextAreaField.tsx'
 import styles from './FieldRow.module.css'
 import { RowsField } from './RowsField.tsx'
 import { useTextAreaAfterTyping } from './use-text-area-after-typing.ts'
+import type { Component } from '../../../ui/jsx/jsx-runtime.ts'
 
 // Renders the control for a setting, such as a switch or a text field, depending on its type in the chart's
 // schema. A value that is too complex for that control gets a text area instead.
@@ -20,7 +21,9 @@ import { useTextAreaAfterTyping } from './use-text-area-after-typing.ts'
 /** This control is loaded on demand, so that the first step of the form can load without the YAML parser. */
 const YamlField = lazy(() => import('./YamlField.tsx'))
 
-const controlsByKind: Readonly<Record<ControlKind, React.ComponentType<ControlProps>>> = {
+const controlsByKind: Readonly<
+  Record<ControlKind, Component<ControlProps> | React.ExoticComponent<ControlProps>>
+> = {
   switch: SwitchField,
   options: OptionField,
   text: SingleLineField,

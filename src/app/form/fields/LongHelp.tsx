@@ -29,7 +29,9 @@ function TemplateSupportNote(): React.JSX.Element {
     <details className={styles['note']}>
       <summary>{formMessages.acceptsTemplates()}</summary>
       <p>{formMessages.supportedTemplateSyntax()}</p>
-      <p className={styles['list']}>{templateFunctionNames}</p>
+      <p className={styles['list']} translate="no">
+        {templateFunctionNames}
+      </p>
     </details>
   )
 }

@@ -160,7 +160,7 @@ interface TextFieldProps {
 }
 
 /** Shows the field only while the condition of its definition holds, or if it has none. */
-function ConditionalTextField(props: TextFieldProps): React.ReactNode {
+function ConditionalTextField(props: TextFieldProps): React.JSX.Element | false {
   const isShown = useWizard(({ config, view }) => props.definition.when?.(config, view) ?? true)
   return isShown && <TextField {...props} />
 }

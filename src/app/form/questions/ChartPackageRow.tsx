@@ -18,7 +18,7 @@ export function ChartPackageRow(): React.JSX.Element {
       <input
         ref={fileInputRef}
         type="file"
-        accept=".tgz,.gz"
+        accept=".tgz,.gz,.tar"
         hidden
         aria-label={packageMessages.fileInputLabel()}
         onChange={({ target }) => openSelectedPackage(target)}

@@ -18,6 +18,7 @@ import { buildValidationRules } from '../../base/form/field.ts'
 import { pageForm } from '../../base/form/form.ts'
 import { useDeepEqualSelector, useWizard } from '../../base/state/store.ts'
 import styles from './CloudIdentity.module.css'
+import { ShellCommands } from '../../base/export/ShellCommands.tsx'
 
 // Helps to give a service account of the virtual cluster a cloud identity. The user enters its name, and gets
 // the name that it has on the host cluster, with the steps to bind that at the cloud provider.
@@ -91,12 +92,14 @@ function BindingInstructions({ hostAccount, virtualAccount }: BindingInstruction
   const selectedMethod = offeredMethods.find(({ title }) => title === selectedTitle) ?? offeredMethods[0]
   const instructions = (
     <div className={styles['steps']}>
-      {selectedMethod?.buildSteps(hostAccount, virtualAccount).map(({ instruction, textToCopy }) => (
-        <Fragment key={instruction}>
-          <p>{instruction}</p>
-          <CommandBlock text={textToCopy} />
-        </Fragment>
-      ))}
+      {selectedMethod
+        ?.buildSteps(hostAccount, virtualAccount)
+        .map(({ instruction, textToCopy, isCommand }) => (
+          <Fragment key={instruction}>
+            <p>{instruction}</p>
+            {isCommand ? <ShellCommands text={textToCopy} /> : <CommandBlock text={textToCopy} />}
+          </Fragment>
+        ))}
     </div>
   )
   return (

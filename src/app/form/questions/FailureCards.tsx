@@ -124,8 +124,8 @@ function AnswerCard({
 }
 
 /** The last line of a card: what the answer needs, such as `3 nodes · 8 pods`, or why it does not hold. */
-function PreviewLine({ preview }: { readonly preview: FailureAnswerPreview }): React.ReactNode {
-  if (preview.needsNewCluster) return messages.needsNewCluster()
+function PreviewLine({ preview }: { readonly preview: FailureAnswerPreview }): React.JSX.Element {
+  if (preview.needsNewCluster) return <>{messages.needsNewCluster()}</>
   if (preview.isNotGuaranteed) {
     return (
       <>
@@ -136,5 +136,9 @@ function PreviewLine({ preview }: { readonly preview: FailureAnswerPreview }): R
   const podCount = preview.podCountsPerComponent.reduce((sum, count) => sum + count, 0)
   // The pods of one component need a node each, but different components can share nodes.
   const nodeCount = Math.max(...preview.podCountsPerComponent)
-  return `${messages.nodeCount(nodeCount)} · ${messages.podCount(podCount)}`
+  return (
+    <>
+      {messages.nodeCount(nodeCount)} · {messages.podCount(podCount)}
+    </>
+  )
 }

@@ -33,7 +33,10 @@ export function ObjectCombobox({
     isSelected: object.id === currentObject?.id,
     content: (
       <>
-        <span>{object.kind}</span> <span className={styles['name']}>{object.name}</span>{' '}
+        <span translate="no">{object.kind}</span>{' '}
+        <span className={styles['name']} translate="no">
+          {object.name}
+        </span>{' '}
         {changedObjectIds.has(object.id) && <mark className={styles['changed']}>{messages.changed()}</mark>}
       </>
     ),

@@ -157,7 +157,7 @@ function WorstEffect({ view: { runningChanges } }: { readonly view: DerivedView 
   )
 }
 
-function ErrorsAndWarnings({ view }: { readonly view: DerivedView }): React.ReactNode {
+function ErrorsAndWarnings({ view }: { readonly view: DerivedView }): React.JSX.Element[] {
   return listActionableFindings(view)
     .filter(({ severity }) => severity !== 'info')
     .slice(0, maxShownFindings)

@@ -25,3 +25,4 @@ export {
 } from './targets.ts'
 export { isGitOps, getInstallerOperations, installerSupportById } from './tools.ts'
 export { buildDownloadValues } from './shared/download-values.ts'
+export { convertToPowershell } from '../../text/shell/script.ts'

@@ -103,6 +103,7 @@ interface IdentityStep {
   readonly instruction: string
   /** A command, a policy or a label. */
   readonly textToCopy: string
+  readonly isCommand?: true
 }
 
 /** One way in which a cloud trusts a service account. */
@@ -199,12 +200,13 @@ export const identityMethods: readonly IdentityMethod[] = [
 ]
 
 function buildBindStep(command: string): IdentityStep {
-  return { instruction: t`Set the variables, and bind the identity:`, textToCopy: command }
+  return { instruction: t`Set the variables, and bind the identity:`, textToCopy: command, isCommand: true }
 }
 
 function buildAnnotateStep({ namespace, name }: ServiceAccount, annotation: string): IdentityStep {
   return {
     instruction: t`Then, in the virtual cluster:`,
+    isCommand: true,
     textToCopy: formatCommandText(
       'kubectl annotate',
       'serviceaccount',

@@ -30,11 +30,15 @@ const listNumberPattern = /^(?<number>\d+)(?=[.)](?: |$))/
 const backtickRunPattern = /`+/g
 const minFenceLength = 3
 
+export const describeRequiredShell = (): string => t`These commands need bash. On Windows, use WSL.`
+
 /**
  * Returns the runbook as Markdown, ending with a newline. The sections are one heading level below the title.
  */
 export function formatRunbookMarkdown({ title, sections }: Runbook, headingLevel = 1): string {
   const paragraphs = [formatHeading(title, headingLevel)]
+  const hasCommands = sections.some(({ blocks }) => blocks.some(({ kind }) => kind === 'command'))
+  if (hasCommands) paragraphs.push(describeRequiredShell())
   for (const section of sections) {
     paragraphs.push(formatHeading(section.title, headingLevel + 1), ...section.blocks.map(formatBlock))
   }

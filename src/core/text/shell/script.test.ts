@@ -18,12 +18,18 @@ test.each(texts)('a program reads exactly the text: %j', (text) => {
 })
 
 test.each([
-  ['lines that continue', formatCommandText('a', 'b'.repeat(80), ['--c']), `a ${'b'.repeat(80)} \`\n  --c`],
-  ['quoted text', formatCommandText('a', ['--b', "it's ’so’"]), "a --b='it''s ’’so’’'"],
-  ['a variable', formatCommandText('a', ['--b', wordWithShellVariables('$values')]), 'a --b="$values"'],
-  ['a pipe', 'a | b', null],
+  [
+    'lines that continue',
+    formatCommandText('helm', 'b'.repeat(80), ['--c']),
+    `helm ${'b'.repeat(80)} \`\n  --c`,
+  ],
+  ['quoted text', formatCommandText('helm', ['--b', "it's ’so’"]), "helm --b='it''s ’’so’’'"],
+  ['a variable', formatCommandText('helm', ['--b', wordWithShellVariables('$values')]), 'helm --b="$values"'],
+  ['a pipe', 'helm a | b', null],
+  ['a program that Windows lacks', 'helm list\ngrep a b', null],
+  ['an environment variable', 'helm list --kubeconfig=$KUBECONFIG', null],
   ['an assignment', 'a=b', null],
-  ['double quotes, which Windows PowerShell loses', formatCommandText('a', '{"b":1}'), null],
+  ['double quotes, which Windows PowerShell loses', formatCommandText('helm', '{"b":1}'), null],
 ])('PowerShell: %s', (_, text, expected) => expect(convertToPowershell(text)).toBe(expected))
 
 test('PowerShell passes a text to a program, as UTF-8 if it must be', () => {

@@ -106,13 +106,17 @@ const powershellContinuation = ' `\n'
  * word.
  */
 const quotedWordOrContinuationPattern = /'(?:[^']|'\\'')*'| \\\n/g
-/** Matches pipes, redirections, substitutions and assignments, which only a POSIX shell understands. */
-const posixOnlySyntaxPattern = /[|<>(){}&]|^\w+=/m
+/** Matches pipes, redirections, lists, substitutions, escapes and environment variables of a POSIX shell. */
+const posixOnlySyntaxPattern = /[|<>(){}&;`\\]|\$(?![a-z])/
+/** Matches a line that is empty, a comment, or the call of a program that is the same on Windows. */
+const portableLinePattern =
+  /^\s*(?:$|#|(?:argocd|aws|az|clusterctl|crane|docker|eksctl|flux|gcloud|git|helm|kind|kubectl|minikube|oc|sops|terraform|tofu|vcluster|vcluster-wizard|winget) )/
 
 /** Returns the same commands for PowerShell, or null if it cannot run them. */
 export function convertToPowershell(posixCommands: string): string | null {
   const textOutsideQuotes = posixCommands.replaceAll(quotedWordOrContinuationPattern, '')
   if (posixOnlySyntaxPattern.test(textOutsideQuotes)) return null
+  if (!textOutsideQuotes.split('\n').every((line) => portableLinePattern.test(line))) return null
   // Windows PowerShell 5 loses double quotes in arguments of programs (`about_Parsing`, "Passing arguments
   // that contain quote characters").
   const partsToConvert = posixCommands.match(quotedWordOrContinuationPattern) ?? []

@@ -1,14 +1,14 @@
 import { create } from 'zustand'
-import { resolveDeploymentMode, resolveInstaller, isInstallerId } from '../../core/index.ts'
+import { resolveDeploymentMode, resolveInstaller, isInstallerId } from '../../../core/index.ts'
 import {
   type Shell,
   type OperatingSystem,
   type DownloadFormatId,
   downloadFormatIds,
-} from '../../core/exchange/installers/index.ts'
-import { readLocalStorage, writeLocalStorage } from '../base/state/storage.ts'
-import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
-import { exportOptionsStorageKey } from '../base/state/initial-config.ts'
+} from '../../../core/exchange/installers/index.ts'
+import { readLocalStorage, writeLocalStorage } from '../state/storage.ts'
+import { getWizardState, useWizard, type WizardState } from '../state/store.ts'
+import { exportOptionsStorageKey } from '../state/initial-config.ts'
 
 // Holds the options for the files and commands that the page exports, and saves them in the browser. How to
 // handle secrets is not among them, because that is never saved.
