@@ -1,5 +1,5 @@
 import { strFromU8, unzipSync } from 'fflate'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import { expect, test } from 'vitest'
 import { vsix } from './vsix.ts'
 
@@ -8,7 +8,7 @@ test('the extension contains its entry and the language server', { timeout: 120_
   const manifest = JSON.parse(strFromU8(files['extension/package.json'] ?? new Uint8Array())) as {
     main: string
   }
-  const main = strFromU8(files[join('extension', manifest.main)] ?? new Uint8Array())
+  const main = strFromU8(files[posix.join('extension', manifest.main)] ?? new Uint8Array())
   // The editor provides this module; everything else must be inside.
   const required = [...main.matchAll(/\brequire\(["'`]([^"'`]+)["'`]\)/g)].map(([, name]) => name)
   expect(required).toContain('vscode')

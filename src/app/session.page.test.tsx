@@ -58,7 +58,9 @@ test('tells a visitor who returns which work this is, and starts over', async ()
   expect(screen.queryByText(/^You are continuing/)).toBeNull()
   act(() => dispatchEdit({ release: { name: 'team-a' } }))
   const { user, config } = await reopen('this tab')
-  expect(screen.getByText(/^You are continuing/).textContent).toBe('You are continuing team-a.')
+  expect(screen.getByText(/^You are continuing/).parentElement?.textContent).toBe(
+    'You are continuing team-a.',
+  )
   await user.click(screen.getByRole('button', { name: 'Start over' }))
   expect([config().release.name, screen.queryByText(/^You are continuing/)]).toEqual(['my-vcluster', null])
 })

@@ -72,7 +72,7 @@ export interface ReadingIo {
    */
   readonly folder?: string
   /** Only where the shell does not expand `*.yaml`. */
-  readonly expandWildcards?: (pattern: string) => readonly string[]
+  readonly expandWildcards?: (patterns: readonly string[]) => Promise<readonly string[]>
   /** The files in a folder and its subfolders; null if it is not a folder. */
   listFilesRecursively?(folder: string): Promise<readonly FolderEntry[] | null>
   /** Shows the progress of a long command, replacing the previous text; missing if nobody watches. */

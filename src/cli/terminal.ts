@@ -4,7 +4,6 @@ import { type MessagePort, isMainThread, parentPort, Worker, workerData } from '
 import type { BatchJob, Io } from './command.ts'
 import { run } from './main.ts'
 import { standardStreams } from './system/standard-streams.ts'
-import { expandWildcards } from './system/expand-wildcards.ts'
 
 // The entry point of the command line: it connects the commands to Node's streams, files and threads.
 
@@ -24,7 +23,10 @@ const nodeIo: Io = {
   ...standardStreams,
   readFile: async (path) => readFileWithinLimit(path),
   writeFile: async (...args) => (await import('./system/save-file.ts')).saveFile(...args),
-  ...(process.platform === 'win32' && { expandWildcards }),
+  ...(process.platform === 'win32' && {
+    expandWildcards: async (patterns) =>
+      patterns.flatMap((await import('./system/expand-wildcards.ts')).expandWildcards),
+  }),
   folder: process.cwd(),
   listFilesRecursively: async (folder) => (await import('./system/walk-folder.ts')).walkFolder(folder),
   readChart: async (path) => (await import('./system/open-chart.ts')).readChartFolderOrArchive(path),

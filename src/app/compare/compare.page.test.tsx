@@ -33,7 +33,9 @@ test('compares values and manifests with the chart defaults', async () => {
   await page.user.type(replicas, '3')
   await expectText('Control plane × 3')
   await expectText(/It needs .*4 pods.* instead of .*2 pods/)
-  expect(screen.getByText(/^From/).textContent).toBe('From the defaults of 0.36 to your values')
+  expect(screen.getByText(/^From/).parentElement?.textContent).toBe(
+    'From the defaults of 0.36 to your values',
+  )
   await page.user.click(screen.getByRole('button', { name: 'The changed lines' }))
   await expectText(/\+ +replicas: 3/)
   await openPart(page, 'Manifests')
@@ -50,7 +52,7 @@ test('compares the same values in another version, in both directions', async ()
   const other = screen.getByRole('combobox', { name: 'Compare with' })
   await page.user.selectOptions(other, '0.24')
   await expectText(/vCluster 0\.24.*vCluster 0\.36/)
-  expect(screen.getByText(/^From/).textContent).toBe('From 0.24 (other) to 0.36 (current)')
+  expect(screen.getByText(/^From/).parentElement?.textContent).toBe('From 0.24 (other) to 0.36 (current)')
   await openPart(page, 'Manifests')
   await expectText('1 object removed, 3 changed. 5 more differ only in the chart label.')
   const account = screen.getByRole('radio', { name: /ServiceAccount vc-my-vcluster/, hidden: true })
@@ -60,7 +62,7 @@ test('compares the same values in another version, in both directions', async ()
   expect(lines()).toContain('chart: vcluster-0.36.1')
   await page.user.click(screen.getByRole('button', { name: 'Swap' }))
   await expectText('1 object added')
-  expect(screen.getByText(/^From/).textContent).toBe('From 0.36 (current) to 0.24 (other)')
+  expect(screen.getByText(/^From/).parentElement?.textContent).toBe('From 0.36 (current) to 0.24 (other)')
 })
 
 test('compares with the user’s version and the link, once the link was edited', async () => {

@@ -10,7 +10,7 @@ test('the address is one field, says that it is to fill in, and moves to another
   await waitFor(() => expect(values()).toContain('# host: TO FILL IN, the address of the API'))
   const field = screen.getByRole('textbox', { name: 'Address of the API' })
   const tag = await screen.findByText('To fill in')
-  expect(field.getAttribute('aria-describedby')?.split(' ')).toContain(tag.id)
+  expect(field.getAttribute('aria-describedby')?.split(' ')).toContain(tag.parentElement?.id)
   await user.type(field, 'https://vc1.acme.eu/')
   await waitFor(() => expect(values()).toContain('host: vc1.acme.eu'))
   expect(values()).toContain('server: https://vc1.acme.eu')

@@ -172,7 +172,9 @@ test('reads files in Windows encodings and rejects large files and images', asyn
   const text = '\ufeffsync:\r\n  toHost:\r\n    ingresses:\r\n      enabled: true\r\n'
   await take(Buffer.from(text, 'utf16le'), 'powershell.txt')
   await press(page, /^Start a new cluster from it/)
-  await waitFor(() => expect(page.values()).toBe('sync:\n  toHost:\n    ingresses:\n      enabled: true\n'))
+  await waitFor(() =>
+    expect(page.values()).toBe('sync:\r\n  toHost:\r\n    ingresses:\r\n      enabled: true\r\n'),
+  )
 })
 
 test('handles prototype keys, duplicate keys and YAML 1.1 booleans like Helm', async () => {

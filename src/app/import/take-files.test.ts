@@ -5,7 +5,7 @@ const maxBytes = 1_048_576
 
 test('reads a text file', async () => {
   expect(await readFileForImport(new File(['a: 1\r\n'], 'a.yaml'))).toMatchObject({
-    text: 'a: 1\n',
+    text: 'a: 1\r\n',
     file: { name: 'a.yaml', text: 'a: 1\r\n' },
   })
 })
@@ -36,8 +36,8 @@ const utf16 = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'ut
 test.each([
   ['plain text', utf8('a: ä\n'), 'a: ä\n'],
   ['a byte order mark', utf8('\ufeffa: 1'), 'a: 1'],
-  ['line ends of Windows and of old Macs', utf8('a: 1\r\nb: 2\rc: 3\n'), 'a: 1\nb: 2\nc: 3\n'],
-  ['UTF-16 as PowerShell writes it', utf16('\ufeffa: ä\r\n'), 'a: ä\n'],
+  ['mixed and damaged line ends', utf8('a: 1\r\nb: 2\r\r\nc: 3\n'), 'a: 1\r\nb: 2\r\nc: 3\n'],
+  ['UTF-16 as PowerShell writes it', utf16('\ufeffa: ä\r\n'), 'a: ä\r\n'],
   ['UTF-16, the other way round', utf16('\ufeffa: 1').map((_, at, all) => all[at ^ 1] ?? 0), 'a: 1'],
   ['nothing', utf8(''), ''],
   ['a picture', Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a), null],

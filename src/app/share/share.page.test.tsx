@@ -95,7 +95,7 @@ test('leaves comments out if the sender wants it, and shows what is replaced in 
   expect(note.queryByText(/Ask Ana/)).toBeNull()
   await page.user.click(note.getByRole('textbox', { name: 'Add a note' }))
   await page.user.paste('Try mysql://u:hunter2@h/d')
-  expect(note.getByText('In the link:').textContent).toContain('Try mysql://u:REPLACE-ME@h/d')
+  expect(note.getByText('In the link:').parentElement?.textContent).toContain('Try mysql://u:REPLACE-ME@h/d')
   await page.user.keyboard('{Enter}')
   await screen.findByRole('dialog', { name: /^Link copied/ })
   expect(open(await copied())).toMatchObject({

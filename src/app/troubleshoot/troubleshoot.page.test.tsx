@@ -113,7 +113,7 @@ test('only consequences ask for one more output, and both are read together', as
   const heading = await title('The cause is not known yet')
   screen.getByText(/^This only shows: /)
   await waitFor(() => expect(document.activeElement).toBe(heading))
-  screen.getByText(/^kubectl logs blue-0 /)
+  screen.getByText(/^kubectl logs blue-0\b/)
   await pasteOutput(user, locked)
   await user.click(await screen.findByRole('button', { name: /^Also seen/ }))
   screen.getByText('CrashLoopBackOff', { exact: false })

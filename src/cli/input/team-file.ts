@@ -1,4 +1,4 @@
-import { basename, dirname, join, relative, resolve } from 'node:path'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { type Finding } from '../../core/index.ts'
 import { readTeamFile, type TeamConfig, buildTeamPolicy } from '../../core/checks/team/index.ts'
 import { type PathOrText, type ReadingIo, createCliDeriveOptions } from '../command.ts'
@@ -78,7 +78,7 @@ async function findNearestTeamFile(io: ReadingIo, valuesFilePath: string): Promi
       ? workingDirectory
       : dirname(resolve(workingDirectory, valuesFilePath))
   for (;;) {
-    const candidatePath = relative(workingDirectory, join(folder, teamFileName))
+    const candidatePath = relative(workingDirectory, join(folder, teamFileName)).replaceAll(sep, '/')
     if (await isFilePresent(io, candidatePath)) return candidatePath
     const parentFolder = dirname(folder)
     const isRoot = parentFolder === folder

@@ -1,4 +1,4 @@
-import { dirname, isAbsolute, join } from 'node:path'
+import { dirname, isAbsolute, join, sep } from 'node:path'
 import { createYamlLocator, type Path } from '../../core/index.ts'
 import type { TeamConfig } from '../../core/checks/team/index.ts'
 import type { Io } from '../command.ts'
@@ -88,7 +88,7 @@ function readTeamDefault(teamFile: TeamFile, optionKey: OptionKey): string | num
   const text = `${value}`
   // The path of the host facts is relative to the team's file.
   const isRelativeFilePath = optionKey === 'cluster' && !isAbsolute(text)
-  return isRelativeFilePath ? join(dirname(teamFile.name), text) : text
+  return isRelativeFilePath ? join(dirname(teamFile.name), text).replaceAll(sep, '/') : text
 }
 
 /**

@@ -16,10 +16,10 @@ metadata: {name: shop, namespace: team}
 spec:
   chart: {spec: {chart: vcluster, version: 0.36.1}}
 `
-const damage = (text) => text.replaceAll('\n', '\r\r\n')
+const damage = (text: string) => text.replaceAll('\n', '\r\r\n')
 
 test('a file with CR CR LF renders like the intact one, with its header', async () => {
-  const render = (text) => tryRun(['render', '-f', 'v.yaml'], { 'v.yaml': text })
+  const render = (text: string) => tryRun(['render', '-f', 'v.yaml'], { 'v.yaml': text })
   expect(await render(damage(values))).toEqual(await render(values))
 })
 
@@ -27,9 +27,12 @@ test.each([
   { path: 'r/v.yaml', text: values },
   { path: 'r', text: release },
 ])('lint $path warns about CR CR LF, and --fix saves CRLF', async ({ path, text }) => {
-  const files = { 'r/v.yaml': damage(text), 'r/kustomization.yaml': 'resources: [v.yaml]' }
+  const files: Record<string, string> = {
+    'r/v.yaml': damage(text),
+    'r/kustomization.yaml': 'resources: [v.yaml]',
+  }
   expect((await tryRun(['lint', path], files)).out.match(/warning line-ends-damaged/g)).toHaveLength(1)
-  const writeFile = async (name, newText) => void (files[name] = newText)
+  const writeFile = async (name: string, newText: string) => void (files[name] = newText)
   const { out } = await tryRun(['lint', path, '--fix', '--write'], files, { writeFile })
   expect(files['r/v.yaml']).toBe(text.replaceAll('\n', '\r\n'))
   expect(out).not.toContain('line-ends-damaged')

@@ -44,7 +44,7 @@ export const lintCommand = defineCommand({
       await runBatch(io, 'lint')
       return 0
     }
-    const paths = filesAndFolders.flatMap((path) => io.expandWildcards?.(path) ?? path)
+    const paths = (await io.expandWildcards?.(filesAndFolders)) ?? filesAndFolders
     assertFixOptionsFit(options, paths)
     const { output, verbose, all, write = false } = options
     const reportOptions: ReportOptions = { output, verbose, all, colours: io.colours, secrets: io.secrets }

@@ -2,8 +2,8 @@ import { existsSync, readdirSync } from 'node:fs'
 import { compileGlob } from '../../core/index.ts'
 
 /**
- * Expands `*` and `?` in a path, which the shells of Windows leave to the program. As in a POSIX shell, hidden
- * files need their dot, and a pattern without a match stays as it is.
+ * Expands `*` and `?` in a path, which the shells of Windows leave to the program. As in a POSIX shell,
+ * hidden files need their dot, and a pattern without a match stays as it is.
  */
 export function expandWildcards(pattern: string): readonly string[] {
   if (!/[*?]/.test(pattern)) return [pattern]

@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it, test } from 'vitest'
 import { saveFile } from './save-file.ts'
+import { skipWithout } from '../../testing/system-tools.setup.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'save-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -42,6 +43,7 @@ test.each([
 })
 
 it('keeps the mode, follows links and leaves no other file', async () => {
+  skipWithout('posix')
   writeFileSync(file, 'a: 1\n')
   chmodSync(file, 0o640)
   const link = join(folder, 'link.yaml')

@@ -5,10 +5,12 @@ import { expect, onTestFinished, test } from 'vitest'
 import { readRelevantEntries } from '../../repositories/index.ts'
 import { walkFolder } from './walk-folder.ts'
 import { tryRun } from '../try-run.fixture.ts'
+import { skipWithout } from '../../testing/system-tools.setup.ts'
 
 type Texts = Readonly<Record<string, string>>
 
 function folderWith(files: Texts, links: Texts = {}): string {
+  if (Object.keys(links).length > 0) skipWithout('posix')
   const root = mkdtempSync(join(tmpdir(), 'files-below-'))
   onTestFinished(() => rmSync(root, { recursive: true }))
   for (const name of Object.keys({ ...files, ...links }))
@@ -21,7 +23,10 @@ function folderWith(files: Texts, links: Texts = {}): string {
 async function read(folder: string): Promise<Texts> {
   const files = await readRelevantEntries(walkFolder(folder) ?? [])
   return Object.fromEntries(
-    files.map(({ name, text, unreadReason }) => [relative(folder, name), unreadReason ?? text]),
+    files.map(({ name, text, unreadReason }) => [
+      relative(folder, name).replaceAll('\\', '/'),
+      unreadReason ?? text,
+    ]),
   )
 }
 
@@ -99,6 +104,7 @@ test('huge files are not read, and named only if they can be manifests', async (
 })
 
 test.skipIf(process.getuid?.() === 0)('a folder without permission is named', async () => {
+  skipWithout('posix')
   const root = folderWith({ 'a.yaml': release, 'closed/b.yaml': release })
   chmodSync(join(root, 'closed'), 0)
   const { code, out } = await runOnDisk('plan', root)

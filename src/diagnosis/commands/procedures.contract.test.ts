@@ -117,7 +117,9 @@ const blocks = [
 
 const variables = 'BACKUP BROKEN DB_USER FILE HOST_NAMESPACE MEMBER NODE SNAPSHOTS VALUES VERSION node'
 const setUp = `set +e; ${variables.replaceAll(/\w+/g, '$&=NAME')}`
-const recorded = runGroups(blocks.map((text) => [setUp, text]))
+let recordedCalls: ReturnType<typeof runGroups> | undefined
+/** Runs within a test, so that a system without a shell skips only that test. */
+const recordCalls = () => (recordedCalls ??= runGroups(blocks.map((text) => [setUp, text])))
 
 const isNew = (name: string, text: string): boolean =>
   name.startsWith('$work/') ||
@@ -175,11 +177,11 @@ const savesData =
 describe('in a shell', () => {
   test('every command is right', () => {
     expect(blocks.length).toBeGreaterThan(100)
-    expect(recorded.flat().flatMap(callFaults)).toEqual([])
+    expect(recordCalls().flat().flatMap(callFaults)).toEqual([])
   })
 
   test('a backup is verified after it is taken', () => {
-    const backups = recorded.filter(
+    const backups = recordCalls().filter(
       (calls, index) =>
         !blocks[index]?.includes('$BACKUP') && calls.some((call) => savesData.test(lineOf(call))),
     )
@@ -191,7 +193,7 @@ describe('in a shell', () => {
   })
 
   test('a restore verifies its backup before it changes anything', () => {
-    const restores = recorded
+    const restores = recordCalls()
       .filter((_, index) => blocks[index]?.includes('$BACKUP'))
       .map((calls) => calls.map(lineOf))
     expect(restores.length).toBeGreaterThan(5)
@@ -205,7 +207,7 @@ describe('in a shell', () => {
     // Each trial makes one command of a block fail. `kubectl port-forward` is exempt because it runs in the
     // background and is checked with `kill -0`, and `curl` because `sh` gets no script from it and does
     // nothing. `systemctl is-active` answers by failing.
-    const trials = recorded.flatMap((calls, index) =>
+    const trials = recordCalls().flatMap((calls, index) =>
       calls.length < 2
         ? []
         : [...new Set(calls.map((call) => lineOf(call).replace(/(?:\.\/work\.|\d{8}-\d{6})[^]*/, '')))]

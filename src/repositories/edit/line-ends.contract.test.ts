@@ -17,7 +17,7 @@ test.each(['\r\n', '\r\r\n'])('a patch applies to a file with %j, and leaves CRL
   const { patches } = await changeInFiles([{ ...file, ...repairLineEnds(file.text) }], 'shop', (config) =>
     applyPatch(config, { edits: [{ op: 'set', path: ['telemetry', 'enabled'], value: false }] }),
   )
-  expect(afterGitApply([file], patches)[0].text).toBe(
+  expect(afterGitApply([file], patches)[0]?.text).toBe(
     `${release}    telemetry:\n      enabled: false\n`.replaceAll('\n', '\r\n'),
   )
 })

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest'
 import { defaultConfig } from '../../config.ts'
-import { readValues } from '../../text/values/yaml.ts'
 import { decodeLink, encodeLink, repairConfigLineEnds } from './index.ts'
 
 const text = '# Ours\nscripts:\n  - |\n    one\n\n    two\n'
 const damagedText = text.replaceAll('\n', '\r\r\n')
-const damaged = { ...defaultConfig, text: damagedText, overrides: readValues(damagedText).values }
+const damaged = { ...defaultConfig, text: damagedText, overrides: { scripts: ['\none\n\n\n\ntwo\n'] } }
 
 test('a draft with CR CR LF gets its scripts back, and keeps later edits of the form', () => {
   const overrides = { scripts: ['new', ...damaged.overrides.scripts] }
