@@ -37,6 +37,12 @@ interface SpanInFile {
  */
 const notInstalledWithHelmRuleIds: ReadonlySet<string> = new Set(['docker-driver', 'standalone-install'])
 
+/** The page hides these notes, because its starting points have them. */
+const printedIfWrittenRuleIds: ReadonlySet<string> = new Set([
+  'init-container-slow-start',
+  'persistence-off-sqlite',
+])
+
 /** A message names at most this many virtual clusters, and counts the rest. */
 const maxNamedClusters = 5
 
@@ -94,7 +100,8 @@ export function isPrintedByDefault(
   if (severity !== 'info' || notInstalledWithHelmRuleIds.has(finding.rule) || isAboutNewerChart(finding))
     return true
   const isAboutUnknownHostFact = missingFact !== undefined
-  if (isAboutUnknownHostFact || isPurelyInformational(finding, hostChecks)) return false
+  const isOnlyFact = isPurelyInformational(finding, hostChecks) && !printedIfWrittenRuleIds.has(finding.rule)
+  if (isAboutUnknownHostFact || isOnlyFact) return false
   return filePosition !== undefined || paths.some((path) => isWrittenInFile(path, locateValue))
 }
 

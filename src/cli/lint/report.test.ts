@@ -7,7 +7,12 @@ import { tryRun } from '../try-run.fixture.ts'
 const lint = async (text: string, ...options: string[]): Promise<string> =>
   (await tryRun(['lint', 'vcluster.yaml', ...options], { 'vcluster.yaml': text })).out
 
-test.each(mainPresets.map(({ id }) => id))(
+test('prints the note that SQLite without a volume loses its data', async () => {
+  const { text } = generateStartingPointFile({ presetId: 'throw-away', presetOptions: [] }, defaultConfig)
+  expect(await lint(text)).toMatch(/^\S+ info persistence-off-sqlite .*\n\n0 errors, 0 warnings/)
+})
+
+test.each(mainPresets.map(({ id }) => id).filter((id) => id !== 'throw-away'))(
   'prints only the summary for the starting point %s',
   async (presetId) => {
     const { text } = generateStartingPointFile({ presetId, presetOptions: [] }, defaultConfig)

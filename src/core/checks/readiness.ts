@@ -49,6 +49,7 @@ const informationalRuleIds: ReadonlySet<string> = new Set<RuleId>([
   'embedded-helm-bootstrap',
   'ha-even-is-fine',
   'ha-host-outage',
+  'init-container-slow-start',
   'kind-explained',
   'persistence-off-sqlite',
   'resources-profile',

@@ -97,7 +97,7 @@ const ofObjects = new Set(
 
 /** Only few rules use the render, and rendering every example would take minutes. */
 function needsRender({ overrides, release, cluster, host }: Config): boolean {
-  if (cluster.previous || host) return true
+  if (cluster.previous || cluster.tool === 'flux' || host) return true
   if (ofObjects.has(JSON.stringify(overrides))) return true
   return (
     /:null|"dataVolume"|\{\{ fail /.test(JSON.stringify(overrides)) ||

@@ -113,7 +113,12 @@ import { customResourceKeyRule } from './workloads/custom-resource-keys.ts'
 import { disabledSectionSettingsRule, otherDistroSettingsRule } from './values/unused-options.ts'
 import { syncSideEffectRules } from './workloads/sync-side-effects.ts'
 import { syncCustomResourcesRule, syncDirectionRules } from './workloads/sync.ts'
-import { toolPlaceholderRule, secretPlaceholderRule, valueToFillInRule } from './values/unfilled-values.ts'
+import {
+  toolPlaceholderRule,
+  secretPlaceholderRule,
+  valueToFillInRule,
+  unnamedPoolRule,
+} from './values/unfilled-values.ts'
 import { schemaRules } from './values/values-file.ts'
 import { valueKeyRemovedRule } from './values/removed-settings.ts'
 import { laterSettingRules } from './distro/later-settings.ts'
@@ -125,6 +130,10 @@ import { claimTemplateRules } from './persistence/claim-templates.ts'
 import { volumeSnapshotRules } from './persistence/volume-snapshots.ts'
 import { unusedMigrationFlagRule } from './release/migration-flag.ts'
 import { airGapRules } from './pods/air-gap.ts'
+import { corednsPodRules } from './dns/coredns-pods.ts'
+import { auditPolicyRule } from './distro/audit-policy.ts'
+import { fluxKeyTwiceRule } from './manifests/flux-key-twice.ts'
+import { customCommandRule } from './distro/custom-command.ts'
 
 /**
  * Lists all built-in rules. A rule is one check of a vCluster configuration. The order does not matter,
@@ -154,9 +163,12 @@ export const rules: readonly Rule[] = [
   ...componentFlagRules,
   ...requestLimitRules,
   ...componentRules,
+  auditPolicyRule,
+  customCommandRule,
   ...corednsRules,
   ...corednsReplicaRules,
   ...corednsOverwriteRules,
+  ...corednsPodRules,
   controlPlaneAntiAffinityRule,
   ...dataVolumeRules,
   ...databaseOperationRules,
@@ -243,6 +255,8 @@ export const rules: readonly Rule[] = [
   ...retentionRules,
   ...labelAndEnvValueRules,
   ...workloadPriorityClassRules,
+  unnamedPoolRule,
+  fluxKeyTwiceRule,
   ...workloadTolerationRules,
   ...nodePoolRules,
   ...schemaRules,

@@ -74,7 +74,7 @@ function faultsOfPaths(rule: Rule, config: Config): readonly string[] {
 }
 
 /** Warnings about what the user wrote, which an invalid value only hides. */
-const revealed = /^db-|-san$|^lb-public$|^datavolume-rollout$/
+const revealed = /^db-|-san$|^lb-public$|^datavolume-rollout$|^audit-policy-missing$|^coredns-probes$/
 
 /** The rules that warn about the setting of a finding only after its fix. */
 const newWarnings = (config: Config, cured: Config, { paths: [path] }: Finding): readonly string[] =>

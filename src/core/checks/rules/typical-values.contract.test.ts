@@ -86,7 +86,7 @@ const cases: readonly {
     output: ['- persistence-off-sqlite', 'info store-by-variable'],
   },
   // A deliberate choice is a note, and a likely harm a warning
-  { values: 'controlPlane: {coredns: {enabled: false}}', output: ['info coredns-disabled'] },
+  { values: 'controlPlane: {coredns: {enabled: false}}', output: ['warning coredns-disabled'] },
   {
     values: 'controlPlane: {distro: {k8s: {apiServer: {command: [/binaries/own]}}}}',
     output: ['info custom-command'],

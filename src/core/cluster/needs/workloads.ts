@@ -8,6 +8,7 @@ import { buildCrdCheck } from './custom-resources.ts'
 import { buildNetworkPolicyCheck } from './enforcement.ts'
 import { buildMatchingNodeCheck } from './nodes.ts'
 import { labelsToRequirements, formatLabelSelector, selectorToRequirements } from './label-requirements.ts'
+import { findCorednsSyncedToHost } from '../topology/workloads.ts'
 
 // The workloads of tenants run on the host cluster, so each enabled sync setting or integration needs
 // something there, such as an Ingress class or Istio. This file builds the checks for that.
@@ -175,6 +176,11 @@ function listTenantPodChecks(values: JsonObject): readonly HostCheck[] {
 
   const priorityClass = read.string(values, splitDottedPath(`${toHost}.pods.priorityClassName`))
   if (priorityClass !== '') checks.push(buildClusterObjectCheck('PriorityClass', priorityClass))
+  // CoreDNS can use a class of the host cluster only if that is synced into the virtual cluster.
+  const dnsClass = read.string(values, splitDottedPath('controlPlane.coredns.priorityClassName'))
+  const syncsHostClasses = read.isTrue(values, splitDottedPath(`${fromHost}.priorityClasses.enabled`))
+  if (dnsClass !== '' && syncsHostClasses && findCorednsSyncedToHost(values))
+    checks.push(buildClusterObjectCheck('PriorityClass', dnsClass))
   const runtimeClass = read.string(values, splitDottedPath(`${toHost}.pods.runtimeClassName`))
   if (runtimeClass !== '') checks.push(buildClusterObjectCheck('RuntimeClass', runtimeClass))
 

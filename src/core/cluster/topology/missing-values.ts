@@ -104,8 +104,8 @@ function hasExamplePoolLabel(values: JsonObject): boolean {
 }
 
 // A node selector has two placeholders, which need different paths.
-const poolNamePlaceholderPath = [...nodeSelectorPath, 'POOL']
-const poolLabelPlaceholderPath = [...nodeSelectorPath, 'LABEL']
+export const poolNamePlaceholderPath = [...nodeSelectorPath, 'POOL']
+export const poolLabelPlaceholderPath = [...nodeSelectorPath, 'LABEL']
 
 const apiAddressTexts = { title: () => t`Address of the API`, todoCommentText: 'the address of the API' }
 

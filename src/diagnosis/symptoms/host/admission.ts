@@ -3,6 +3,7 @@ import {
   settingEquals,
   settingIsSet,
   syncedPodMentionPattern,
+  componentsInAndOutsideVcluster,
 } from '../shared-conditions.ts'
 import type { Symptom } from '../symptom.ts'
 
@@ -318,6 +319,29 @@ export const admissionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Set what the message names in controlPlane.backingStore.etcd.deploy.statefulSet.resources.',
+            editsValuesFile: true,
+          },
+        ],
+      },
+    ],
+  },
+  // Source: plugin/pkg/admission/priority. The pods of CoreDNS are admitted by the virtual cluster.
+  {
+    id: 'coredns-priorityclass-missing',
+    rankedAs: 'rejected-object',
+    patterns: [/pods \\?"coredns-[a-z\d]+-\\?" is forbidden: no PriorityClass with name \S+ was found/],
+    meaning: 'No CoreDNS pod is created, because its priority class does not exist.',
+    causes: [
+      {
+        title: 'The virtual cluster lacks the priority class of CoreDNS',
+        appliesToComponents: componentsInAndOutsideVcluster,
+        suspectSettingPaths: ['controlPlane.coredns.priorityClassName'],
+        lintRuleId: 'coredns-priorityclass',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'controlPlane.coredns.priorityClassName has the name in the message.',
+        steps: [
+          {
+            text: 'Remove controlPlane.coredns.priorityClassName. A class on the host cluster counts only with sync.fromHost.priorityClasses.',
             editsValuesFile: true,
           },
         ],

@@ -366,7 +366,13 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         lintRuleId: 'nodeport-range',
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'A port is below 30000 or above 32767.',
-        steps: [{ text: 'Choose a port within the range in the message.', editsValuesFile: true }],
+        steps: [
+          { text: 'Choose a port within the range in the message.', editsValuesFile: true },
+          {
+            text: 'The Service of a workload gets its port from the host cluster. If that has a wider range, add the same --service-node-port-range to controlPlane.distro.k8s.apiServer.extraArgs.',
+            editsValuesFile: true,
+          },
+        ],
       },
     ],
   },

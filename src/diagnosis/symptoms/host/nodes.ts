@@ -90,7 +90,18 @@ export const nodeSymptoms: readonly Symptom[] = [
       {
         title: 'An autoscaler such as Karpenter removes or replaces the node',
         checkCommand: 'kubectl get poddisruptionbudgets --namespace=$NS',
-        outputIfConfirmed: 'Without a disruption budget, a drain can evict several replicas at once.',
+        outputIfConfirmed:
+          'Without a disruption budget, a drain can evict several replicas at once. A single replica is always interrupted.',
+        steps: [
+          {
+            text: 'Run the control plane on nodes that Karpenter does not manage, with controlPlane.statefulSet.scheduling.nodeSelector.',
+            editsValuesFile: true,
+          },
+          {
+            text: 'Or add karpenter.sh/do-not-disrupt: "true" to controlPlane.statefulSet.pods.annotations. This also delays updates of its node.',
+            editsValuesFile: true,
+          },
+        ],
       },
     ],
   },

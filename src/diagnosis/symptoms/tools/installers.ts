@@ -12,6 +12,43 @@ const argoCdCliLinePattern = /argocd|"level":"fatal"|FATA\[|level=fatal/
  * @checked 2026-12-23
  */
 export const installerSymptoms: readonly Symptom[] = [
+  // Source: Kustomize 5.7.1 with the output of chart 0.36.1.
+  {
+    id: 'kustomize-key-twice',
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
+    patterns: [/mapping key \\?"(?:priorityClassName|app|chart|release|heritage)\\?" already defined/],
+    meaning: 'A key appears twice in a manifest, which Flux and Kustomize reject.',
+    causes: [
+      {
+        title: 'The chart prints the priority class of the control plane twice',
+        excludingPatterns: [/mapping key \\?"(?:app|chart|release|heritage)\b/],
+        suspectSettingPaths: ['controlPlane.statefulSet.scheduling.priorityClassName'],
+        lintRuleId: 'flux-key-twice',
+        checkCommand: 'kubectl get helmreleases --output=yaml --namespace=$NS',
+        outputIfConfirmed: 'The values have the key in the message.',
+        steps: [
+          {
+            text: 'Remove controlPlane.statefulSet.scheduling.priorityClassName, and set the class with a patch in postRenderers.',
+            editsValuesFile: true,
+          },
+        ],
+      },
+      {
+        title: 'One of your labels repeats a label of the chart',
+        supportingPatterns: [/mapping key \\?"(?:app|chart|release|heritage)\b/],
+        lintRuleId: 'flux-key-twice',
+        checkCommand: 'kubectl get helmreleases --output=yaml --namespace=$NS',
+        outputIfConfirmed: 'The values have the key in the message.',
+        steps: [
+          {
+            text: 'Remove the label from the values, and set it with a patch in postRenderers.',
+            editsValuesFile: true,
+          },
+        ],
+      },
+    ],
+  },
   // Source: vcluster issues 893, 1035.
   {
     id: 'argocd-cluster-login',

@@ -155,7 +155,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
   },
   {
     id: 'etcd-statefulset-disabled',
-    severity: 'info',
+    severity: (context) => (hasOwnEtcdPods(context) ? 'info' : 'warning'),
     hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The chart deploys no etcd',
     why: 'It creates only the Services. You must deploy etcd pods with the labels and certificates that it expects.',
@@ -166,7 +166,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
       return [
         {
           paths: [statefulSetEnabledPath],
-          message: t`The chart creates Services for etcd, but no etcd pods.`,
+          message: t`The chart creates Services for etcd, but no etcd pods. The API will not start without your own.`,
           fix: fix.toConfirm(t`Deploy the etcd pods`, editValue.unset(statefulSetEnabledPath)),
         },
       ]
@@ -308,6 +308,13 @@ function checkDisruptionBudgetExists(context: RuleContext): readonly RawFinding[
  * Builds an example with deployed etcd. `deploySettings` are the settings beside its `statefulSet`, such as
  * `service`.
  */
+/** Looks for pods that the Services of the chart select, in the host manifests and the user's folder. */
+function hasOwnEtcdPods({ renderedChart, findObjectsInFolder }: RuleContext): boolean {
+  return [...(renderedChart?.objects ?? []), ...(findObjectsInFolder?.('StatefulSet') ?? [])].some(
+    (object) => read.string(object, ['spec', 'template', 'metadata', 'labels', 'app']) === 'vcluster-etcd',
+  )
+}
+
 function buildEtcdExample(statefulSet: JsonObject, deploySettings: JsonObject = {}): RuleExample {
   return ruleExample.storeAndStatefulSet({
     etcd: { deploy: { enabled: true, statefulSet, ...deploySettings } },

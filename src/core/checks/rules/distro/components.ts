@@ -4,7 +4,7 @@ import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { type Path, type JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules check whether the API server, the controller manager and the scheduler of the virtual cluster
@@ -48,7 +48,7 @@ export const componentRules: readonly Rule[] = [
   {
     id: 'controllermanager-off',
     alsoInDeploymentModes: ['standalone', 'docker'],
-    severity: 'info',
+    severity: 'warning',
     title: 'Controller manager is disabled',
     why: 'It creates the pods of Deployments, and the default service account without which a namespace accepts no pods. It also runs garbage collection.',
     docs: [startupSourceCitation],
@@ -57,28 +57,12 @@ export const componentRules: readonly Rule[] = [
       return [
         {
           paths: [controllerManagerEnabledPath],
-          message: t`The controller manager is disabled, so Deployments create no pods.`,
+          message: t`The controller manager is disabled, so a new control plane never becomes ready, and Deployments create no pods.`,
           fix: fix.toConfirm(t`Enable the controller manager`, editValue.unset(controllerManagerEnabledPath)),
         },
       ]
     },
     examples: { bad: [ruleExample.k8s({ controllerManager: { enabled: false } })], good: [{}] },
-  },
-  {
-    id: 'custom-command',
-    alsoInDeploymentModes: ['standalone', 'docker'],
-    severity: 'info',
-    title: 'This command replaces all generated flags',
-    why: 'They include addresses, certificates and the store. To add flags, use extraArgs.',
-    docs: [startupSourceCitation],
-    check: ({ values }) =>
-      ['apiServer', 'controllerManager', 'scheduler'].flatMap((component) =>
-        checkCustomCommand(values, component),
-      ),
-    examples: {
-      bad: [ruleExample.k8s({ apiServer: { command: ['/binaries/kube-apiserver', '--v=4'] } })],
-      good: [{}, ruleExample.k8s({ apiServer: { extraArgs: ['--v=4'] } })],
-    },
   },
   {
     id: 'hybrid-no-schedulers',
@@ -135,7 +119,7 @@ export const componentRules: readonly Rule[] = [
         {
           paths: [legacySchedulerEnabledPath],
           message: t`controlPlane.advanced.virtualScheduler is deprecated: use distro.k8s.scheduler.`,
-          fix: fix.safe(t`Use distro.k8s.scheduler`, ...moveEdits),
+          fix: fix.safe(t`Use the current setting`, ...moveEdits),
         },
       ]
     },
@@ -205,18 +189,6 @@ export const componentRules: readonly Rule[] = [
  */
 function isK8sComponentDisabled({ values, chartMinor }: RuleContext, enabledPath: Path): boolean {
   return read.switchAsString(values, enabledPath) === 'false' && resolveDistro(values, chartMinor) === 'k8s'
-}
-
-function checkCustomCommand(values: JsonObject, component: string): readonly RawFinding[] {
-  const commandPath = [...valuePaths.k8sDistro, component, 'command']
-  if (read.list(values, commandPath).length === 0) return []
-  return [
-    {
-      paths: [commandPath],
-      message: t`${component} starts without the addresses and certificates that vCluster normally passes to it.`,
-      fix: fix.toConfirm(t`Remove the command`, editValue.unset(commandPath)),
-    },
-  ]
 }
 
 /**

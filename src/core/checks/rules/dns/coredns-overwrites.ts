@@ -2,18 +2,12 @@ import { t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { getAtPath, isSameJson, read } from '../../../text/values/tree.ts'
-import { corednsExample, isCorednsDisabled, runsPods } from './coredns.ts'
+import { corednsExample, isCorednsDisabled, runsPods, mayProvideDnsService } from './coredns.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import type { RuleExample, Rule } from '../../engine/rule.ts'
-import {
-  containsMaskedPlaceholder,
-  buildInitManifestExample,
-  initManifestPaths,
-  type InitManifest,
-  listInitManifests,
-  parseManifestsText,
-} from '../manifests/parse-init-manifests.ts'
+import type { RawFinding, RuleContext, RuleExample, Rule } from '../../engine/rule.ts'
+import { buildInitManifestExample, parseManifestsText } from '../manifests/parse-init-manifests.ts'
 import { skipWithPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
+import { joinNamesWithAnd } from '../../engine/wording.ts'
 
 // The user can replace the configuration file of CoreDNS (the Corefile) or all its manifests. These rules
 // check that the replacement still resolves Services, runs a pod and has its Service. The missing parts may
@@ -64,6 +58,26 @@ const noKubernetesPluginRule: Rule = {
   },
 }
 
+/** The pod is probed on the default ports of these plugins. */
+const probedPortsByPlugin = { ready: '8181', health: '8080' }
+
+const probesRule: Rule = {
+  id: 'coredns-probes',
+  severity: 'warning',
+  title: 'The Corefile does not answer the probes',
+  why: 'Without the plugin ready, the pod never gets queries. Without health, it is restarted again and again.',
+  docs,
+  check: checkProbePlugins,
+  examples: {
+    bad: [
+      corefileExample('kubernetes cluster.local', '# ready'),
+      corefileExample('kubernetes cluster.local', 'ready', 'health :9090'),
+      corefileExample('import /etc/coredns/custom/*.override'),
+    ],
+    good: [{}, corefileExample('ready :8181', 'health {', 'lameduck 5s', '}')],
+  },
+}
+
 const noWorkloadRule: Rule = {
   id: 'coredns-no-workload',
   severity: 'warning',
@@ -103,11 +117,7 @@ const noServiceRule: Rule = {
   check({ values }) {
     const manifestsText = read.string(values, overwriteManifestsPath)
     if (manifestsText === '' || !isCorednsInUse(values)) return []
-    const manifests = [
-      ...parseManifestsText(manifestsText, overwriteManifestsPath),
-      ...listInitManifests(values),
-    ]
-    if (hasDnsInitChart(values) || manifests.some(mayContainDnsService)) return []
+    if (mayProvideDnsService(values, parseManifestsText(manifestsText, overwriteManifestsPath))) return []
     return [
       {
         paths: [overwriteManifestsPath],
@@ -166,6 +176,7 @@ const ignoredSettingsRule: Rule = {
 export const corednsOverwriteRules: readonly Rule[] = [
   ignoredSettingsRule,
   noKubernetesPluginRule,
+  probesRule,
   noWorkloadRule,
   skipWithPrivateNodes(noServiceRule),
 ]
@@ -173,6 +184,47 @@ export const corednsOverwriteRules: readonly Rule[] = [
 /** CoreDNS is in use if it is enabled, and there can be pods that query it. */
 function isCorednsInUse(values: JsonObject): boolean {
   return !isCorednsDisabled(values) && runsPods(values)
+}
+
+/** Matches an import of files other than the server blocks that the default Corefile imports. */
+const pluginImportPattern = /^import (?!\S*\.server$)\S*[/.*]/
+
+function checkProbePlugins({ values }: RuleContext): readonly RawFinding[] {
+  const corefile = stripComments(read.string(values, overwriteConfigPath))
+  const hasDefaultProbes =
+    read.string(values, overwriteManifestsPath) === '' &&
+    !read.isTrue(values, [...valuePaths.coredns, 'embedded'])
+  if (corefile === '' || !hasDefaultProbes || !isCorednsInUse(values)) return []
+  const directives = corefile.split(/[\n{}]/).map((text) => text.trim().split(/\s+/))
+  const missingPlugins = Object.entries(probedPortsByPlugin)
+    .filter(
+      ([plugin, port]) =>
+        !directives.some(
+          ([name, address = ':']) =>
+            name === plugin && (address.endsWith(':') || address.endsWith(`:${port}`)),
+        ),
+    )
+    .map(([plugin, port]) => `"${plugin} :${port}"`)
+  if (missingPlugins.length === 0) return []
+  const paths = [overwriteConfigPath]
+  const pluginList = joinNamesWithAnd(missingPlugins)
+  const hasUnreadLines =
+    /^[ \t]*\$?\{\S/m.test(corefile) || directives.some((words) => pluginImportPattern.test(words.join(' ')))
+  if (hasUnreadLines)
+    return [
+      {
+        paths,
+        severity: 'info',
+        message: t`DNS fails unless an import or a variable adds ${pluginList}. These are not checked.`,
+      },
+    ]
+  return [
+    {
+      paths,
+      message: t`The CoreDNS pod fails its probes, which stops DNS. Add ${pluginList} to a server block.`,
+      fix: fix.toConfirm(t`Use the default Corefile`, editValue.unset(overwriteConfigPath)),
+    },
+  ]
 }
 
 function stripComments(text: string): string {
@@ -236,33 +288,6 @@ const templateLinePattern = /^\s*\{\{/m
 function mayContainWorkload(manifestsText: string): boolean {
   const code = stripComments(manifestsText)
   return workloadKindPattern.test(code) || templateLinePattern.test(code)
-}
-
-/**
- * Checks whether a Helm chart that vCluster installs inside the virtual cluster mentions DNS, and so may
- * bring the Service.
- */
-function hasDnsInitChart(values: JsonObject): boolean {
-  const chartsText = JSON.stringify(read.list(values, initManifestPaths.helm))
-  return chartsText.includes('coredns') || chartsText.includes('kube-dns')
-}
-
-/** Checks whether a document has the Service kube-dns, or may have it in a part that we cannot read. */
-function mayContainDnsService({ objects, errorMessage, mayHaveUnreadObjects }: InitManifest): boolean {
-  return mayHaveUnreadObjects || errorMessage !== null || objects.some(mayBeDnsService)
-}
-
-function mayBeDnsService(object: JsonObject): boolean {
-  return (
-    isEqualOrPlaceholder(read.string(object, ['kind']), 'Service') &&
-    isEqualOrPlaceholder(read.string(object, ['metadata', 'name']), 'kube-dns') &&
-    isEqualOrPlaceholder(read.string(object, ['metadata', 'namespace']), 'kube-system')
-  )
-}
-
-/** A placeholder, such as `${DNS_NAME}`, may become the expected text. */
-function isEqualOrPlaceholder(text: string, expectedText: string): boolean {
-  return text === expectedText || containsMaskedPlaceholder(text)
 }
 
 function corefileExample(...plugins: readonly string[]): RuleExample {

@@ -5,6 +5,13 @@ import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleContext, RawFinding, RuleExample, Rule } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import {
+  buildInitManifestExample,
+  type InitManifest,
+  initManifestPaths,
+  listInitManifests,
+  mayCreateObject,
+} from '../manifests/parse-init-manifests.ts'
 
 // These rules check CoreDNS, the DNS server of the virtual cluster. It runs in its own pods, or "embedded" in
 // the control plane. Its configuration file is the Corefile.
@@ -40,16 +47,18 @@ const variablePattern = /\{[$%][^{}]*\}/g
 export const corednsRules: readonly Rule[] = [
   {
     id: 'coredns-disabled',
-    severity: 'info',
+    severity: ({ values }) => (hasPrivateNodes(values) ? 'info' : 'warning'),
     title: 'No DNS in the virtual cluster',
-    why: 'Service names resolve only if you install your own DNS server.',
+    why: 'Service names resolve only if you install your own DNS server. On shared nodes, the syncer also waits for its Service before it creates any pod.',
     docs,
     check({ values }) {
-      if (!isCorednsDisabled(values) || !runsPods(values)) return []
+      if (!isCorednsDisabled(values) || !runsPods(values) || mayProvideDnsService(values)) return []
       return [
         {
           paths: [enabledPath],
-          message: t`CoreDNS is disabled, so Service names do not resolve.`,
+          message: hasPrivateNodes(values)
+            ? t`CoreDNS is disabled, so Service names do not resolve.`
+            : t`CoreDNS is disabled, so no workload starts until the Service kube-system/kube-dns exists.`,
           fix: fix.toConfirm(t`Enable CoreDNS`, editValue.unset(enabledPath)),
         },
       ]
@@ -58,6 +67,12 @@ export const corednsRules: readonly Rule[] = [
       bad: [corednsExample({ enabled: false })],
       good: [
         {},
+        buildInitManifestExample(
+          {
+            manifests: 'apiVersion: v1\nkind: Service\nmetadata: {name: kube-dns, namespace: kube-system}\n',
+          },
+          corednsExample({ enabled: false }).overrides,
+        ),
         {
           overrides: {
             controlPlane: { coredns: { enabled: false } },
@@ -173,7 +188,21 @@ export function isCorednsDisabled(values: JsonObject): boolean {
  */
 export function runsPods(values: JsonObject): boolean {
   const syncsPods = read.switchAsString(values, podSyncPath) !== 'false'
-  return syncsPods || read.isTrue(values, splitDottedPath('privateNodes.enabled'))
+  return syncsPods || hasPrivateNodes(values)
+}
+
+const hasPrivateNodes = (values: JsonObject): boolean => read.isTrue(values, ['privateNodes', 'enabled'])
+
+/** Checks whether the user's manifests, or a Helm chart that mentions DNS, may bring the Service kube-dns. */
+export function mayProvideDnsService(
+  values: JsonObject,
+  otherManifests: readonly InitManifest[] = [],
+): boolean {
+  const service = { kind: 'Service', name: 'kube-dns', namespace: 'kube-system' }
+  return (
+    /coredns|kube-dns/.test(JSON.stringify(read.list(values, initManifestPaths.helm))) ||
+    mayCreateObject([...otherManifests, ...listInitManifests(values)], service)
+  )
 }
 
 function checkListeningPort({ values }: RuleContext): readonly RawFinding[] {

@@ -47,8 +47,8 @@ export const budgetValueRules: readonly Rule[] = [
         {
           paths: [minAvailablePath, maxUnavailablePath],
           message,
-          fix: fix.safe(t`Remove minAvailable`, editValue.unset(minAvailablePath)),
-          alternatives: [fix.toConfirm(t`Remove maxUnavailable`, editValue.unset(maxUnavailablePath))],
+          fix: fix.safe(t`Remove the minimum`, editValue.unset(minAvailablePath)),
+          alternatives: [fix.toConfirm(t`Remove the maximum`, editValue.unset(maxUnavailablePath))],
         },
       ]
     },

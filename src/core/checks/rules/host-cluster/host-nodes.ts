@@ -153,7 +153,7 @@ export function buildExampleNodePerZone(...zones: readonly string[]): readonly H
 }
 
 /** Builds a worker node that takes ordinary pods, such as those of a virtual cluster. */
-function buildExampleNode(fields: Partial<HostNode> = {}): HostNode {
+export function buildExampleNode(fields: Partial<HostNode> = {}): HostNode {
   return {
     name: 'worker-1',
     ready: true,

@@ -233,3 +233,24 @@ function hasMaskedLines(maskedText: string): boolean {
 export function containsMaskedPlaceholder(value: Json): boolean {
   return JSON.stringify(value).includes(placeholderMask)
 }
+
+/** Checks whether the manifests have an object, or may have it in a part that we cannot read. */
+export function mayCreateObject(
+  manifests: readonly InitManifest[],
+  { kind, ...metadata }: { readonly kind: string; readonly name: string; readonly namespace?: string },
+): boolean {
+  const mayMatch = (object: JsonObject): boolean =>
+    isEqualOrPlaceholder(read.string(object, ['kind']), kind) &&
+    Object.entries(metadata).every(([key, text]) =>
+      isEqualOrPlaceholder(read.string(object, ['metadata', key]), text),
+    )
+  return manifests.some(
+    ({ objects, errorMessage, mayHaveUnreadObjects }) =>
+      mayHaveUnreadObjects || errorMessage !== null || objects.some(mayMatch),
+  )
+}
+
+/** A placeholder, such as `${DNS_NAME}`, may become the expected text. */
+function isEqualOrPlaceholder(text: string, expectedText: string): boolean {
+  return text === expectedText || containsMaskedPlaceholder(text)
+}

@@ -134,7 +134,7 @@ label-values-string:
 pod-labels-reserved:
   - [{controlPlane.pods.labels: {app: vcluster, release: x}, etcd.pods.labels.app: x}, {at: controlPlane.pods.labels.release}]
   - [{deployed: true, etcd.pods.labels: {app: vcluster-etcd, release: x}}, {at: etcd.pods.labels.release}]
-priorityclass-exists: [[{coredns.priorityClassName: high, scheduling.priorityClassName: system-node-critical}, {at: coredns.priorityClassName}]]
+priorityclass-exists: [[{coredns.priorityClassName: high, sync.fromHost.priorityClasses.enabled: true, scheduling.priorityClassName: system-node-critical}, {at: coredns.priorityClassName}]]
 priorityclass-system:
   - [&critical {scheduling.priorityClassName: system-cluster-critical, host: {quotas: []}}, {is: info, at: scheduling.priorityClassName, says: may be rejected}]
   - [{<<: *critical, platform: gke, host: {quotas: [{namespace: other}]}}, {is: warning, says: GKE rejects}]

@@ -13,7 +13,7 @@ export const switchToChartClaimEdits = [
 ]
 
 export function buildVolumeRemovalFix(): Fix {
-  return fix.toConfirm(t`Remove dataVolume`, ...switchToChartClaimEdits)
+  return fix.toConfirm(t`Use the chart’s volume instead`, ...switchToChartClaimEdits)
 }
 
 export function buildSingleReplicaFix(values: JsonObject): Fix {

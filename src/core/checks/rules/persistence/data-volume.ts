@@ -284,7 +284,7 @@ function checkIgnoredVolume(context: RuleContext): readonly RawFinding[] {
         hasClaimTemplates ? valuePaths.volumeClaimTemplates : valuePaths.volumeClaimEnabled,
       ],
       message,
-      fix: fix.toConfirm(t`Use dataVolume instead`, ...disableChartClaimEdits),
+      fix: fix.toConfirm(t`Use your own volume instead`, ...disableChartClaimEdits),
       alternatives: [
         fix.toConfirm(t`Remove dataVolume and create data-${release.name}-0 first`, removeVolumeEdit),
       ],

@@ -214,7 +214,7 @@ function checkOpenShift(context: RuleContext): readonly RawFinding[] {
 
   const runsAsRoot = read.number(values, containerUserPath) === rootUserId
   if (runsAsRoot) {
-    const message = t`OpenShift does not allow the control plane to run as root.`
+    const message = t`OpenShift does not allow the control plane to run as root, unless its service account may use the SCC anyuid.`
     // With null, the chart sets no user, and OpenShift chooses one from the range of the namespace.
     const edits = [editValue.set(containerUserPath, null), ...permissionEdits]
     return [

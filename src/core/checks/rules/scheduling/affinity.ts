@@ -41,6 +41,7 @@ const schedulingDocs = 'https://kubernetes.io/docs/concepts/scheduling-eviction/
 export const antiAffinityNodeCountRules: readonly Rule[] = [
   {
     id: 'antiaffinity-needs-nodes',
+    hidesAllFindingsOf: ['coredns-pending'],
     severity: getPendingPodsSeverity,
     title: 'Too few nodes for required anti-affinity',
     why: 'A pod without a node of its own stays Pending. An etcd cluster that lacks a member may not survive another failure.',

@@ -35,6 +35,7 @@ export const labelAndEnvValueRules: readonly Rule[] = [
   },
   {
     id: 'pod-labels-reserved',
+    hidesSameSettingFindingsOf: ['flux-key-twice'],
     severity: 'error',
     title: 'Reserved pod label',
     why: 'The labels app and release connect the pods to their StatefulSet and Services. If you override one, Kubernetes rejects the pods.',

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling/scheduling.ts'
-import { type Path } from '../../../text/json.ts'
+import { type Path, type JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
@@ -17,7 +17,7 @@ interface PriorityClassUse {
   readonly podsDisplayName: string
 }
 
-const systemPriorityClasses = ['system-cluster-critical', 'system-node-critical']
+export const systemPriorityClasses = ['system-cluster-critical', 'system-node-critical']
 const quotaScopesPath = ['policies', 'resourceQuota', 'scopeSelector', 'matchExpressions']
 
 export const workloadPriorityClassRules: readonly Rule[] = [
@@ -51,10 +51,13 @@ export const workloadPriorityClassRules: readonly Rule[] = [
         buildPriorityClassExample('system-cluster-critical'),
         {
           chart: '0.36',
-          ...ruleExample.controlPlane({
-            statefulSet: { scheduling: { priorityClassName: 'system-cluster-critical' } },
-            coredns: { priorityClassName: 'system-cluster-critical' },
-          }),
+          ...ruleExample.controlPlane(
+            {
+              statefulSet: { scheduling: { priorityClassName: 'system-cluster-critical' } },
+              coredns: { priorityClassName: 'system-cluster-critical' },
+            },
+            { sync: { fromHost: { priorityClasses: { enabled: true } } } },
+          ),
         },
       ],
       good: [
@@ -65,9 +68,18 @@ export const workloadPriorityClassRules: readonly Rule[] = [
   },
 ]
 
+export function syncsPriorityClasses(values: JsonObject, direction: 'fromHost' | 'toHost'): boolean {
+  return (
+    read.isTrue(values, ['sync', direction, 'priorityClasses', 'enabled']) &&
+    !read.isTrue(values, ['privateNodes', 'enabled'])
+  )
+}
+
 function listPriorityClassUses(context: RuleContext): readonly PriorityClassUse[] {
   const uses: PriorityClassUse[] = []
   for (const workload of listWorkloadsWithPaths(context)) {
+    // Otherwise, the class of CoreDNS is not one of the host cluster (`dns/coredns-pods.ts`).
+    if (workload.name === 'CoreDNS' && !syncsPriorityClasses(context.values, 'fromHost')) continue
     // The class of CoreDNS is not next to its other scheduling settings.
     const sectionPath = workload.name === 'CoreDNS' ? valuePaths.coredns : workload.schedulingPath
     const path = [...sectionPath, 'priorityClassName']

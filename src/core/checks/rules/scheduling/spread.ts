@@ -58,6 +58,7 @@ export const spreadConstraintRules: readonly Rule[] = [
   },
   {
     id: 'spread-needs-zones',
+    hidesAllFindingsOf: ['coredns-pending'],
     severity: getPendingPodsSeverity,
     title: 'Too few zones or nodes for a required spread',
     why: 'With fewer zones than minDomains, each zone takes at most maxSkew pods. The other pods stay Pending.',
@@ -139,6 +140,7 @@ export const spreadConstraintRules: readonly Rule[] = [
   },
   {
     id: 'spread-zone-label-missing',
+    hidesAllFindingsOf: ['coredns-pending'],
     severity: 'warning',
     title: 'Without zone labels the pods stay Pending',
     why: 'DoNotSchedule excludes nodes without the label. kind, k3s and many self-managed clusters have no zone labels.',

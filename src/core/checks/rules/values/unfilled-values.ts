@@ -4,6 +4,12 @@ import { findOmittedSecrets, secretPlaceholder } from '../../../text/values/plac
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
 import type { Path } from '../../../text/json.ts'
+import { placeholderPoolLabel, poolLabels } from '../../../chart/facts/node-labels.ts'
+import {
+  poolLabelPlaceholderPath,
+  poolNamePlaceholderPath,
+} from '../../../cluster/topology/missing-values.ts'
+import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling/scheduling.ts'
 
 // These rules report values that are not final yet: placeholders that another tool fills in, "TO FILL IN"
 // comments, and secrets that were left out of a shared file.
@@ -61,6 +67,24 @@ export const valueToFillInRule: Rule = {
   },
 }
 
+export const unnamedPoolRule: Rule = {
+  id: 'node-pool-unnamed',
+  severity: 'warning',
+  title: 'The node pool is still a placeholder',
+  why: 'The wizard writes it until you enter the label and the name of your pool. No node matches it.',
+  docs: ['https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/'],
+  check: checkPoolPlaceholder,
+  examples: {
+    bad: [
+      ruleExample.statefulSet({ scheduling: { nodeSelector: { [placeholderPoolLabel]: 'system' } } }),
+      ruleExample.statefulSet({ scheduling: { nodeSelector: { 'cloud.google.com/gke-nodepool': '' } } }),
+    ],
+    good: [
+      ruleExample.statefulSet({ scheduling: { nodeSelector: { 'node-role.kubernetes.io/infra': '' } } }),
+    ],
+  },
+}
+
 export const secretPlaceholderRule: Rule = {
   id: 'secret-placeholder-left',
   alsoInDeploymentModes: ['standalone', 'docker'],
@@ -84,6 +108,27 @@ export const secretPlaceholderRule: Rule = {
       {},
     ],
   },
+}
+
+/** One answer writes the placeholder for all components, so only the first is reported. */
+function checkPoolPlaceholder(context: RuleContext): readonly RawFinding[] {
+  for (const { name, schedulingPath, podsDisplayName } of listWorkloadsWithPaths(context)) {
+    const selectorPath = [...schedulingPath, 'nodeSelector']
+    const selector = read.object(context.values, selectorPath)
+    const label = poolLabels.find(
+      (key) => selector[key] === '' || (key === placeholderPoolLabel && key in selector),
+    )
+    if (label === undefined) continue
+    // With this path, the page counts the finding as a value to fill in.
+    const pathToFill = selector[label] === '' ? poolNamePlaceholderPath : poolLabelPlaceholderPath
+    return [
+      {
+        paths: [name === 'control plane' ? pathToFill : selectorPath],
+        message: t`The node selector ${label} is not filled in, so the ${podsDisplayName} will stay Pending. Enter the label and name of your pool.`,
+      },
+    ]
+  }
+  return []
 }
 
 function checkPlaceholders(context: RuleContext): readonly RawFinding[] {

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { parseLabelKey } from '../../../text/formats/names.ts'
-import type { Path } from '../../../text/json.ts'
+import type { Json, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { isToleration } from '../../startup-validation/index.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -56,6 +56,34 @@ const rules: readonly Rule[] = [
     },
   },
   {
+    id: 'toleration-not-string',
+    severity: 'error',
+    hidesSameSettingFindingsOf: ['value-refused'],
+    title: 'The toleration must be a string',
+    why: 'Unlike the tolerations of a pod, these have the form key=value:effect. Helm rejects a map.',
+    docs: ['loft-sh/vcluster pkg/util/toleration/toleration.go@v0.36.1'],
+    check: (context) =>
+      read.list(context.values, tolerationsPath).flatMap((item, index) => {
+        const text = formatToleration(item)
+        if (text === null) return []
+        const path = [...tolerationsPath, String(index)]
+        return {
+          paths: [path],
+          message: t`Helm rejects a map in enforceTolerations. Write "${text}".`,
+          // The string cannot hold tolerationSeconds.
+          fix: fix.toConfirm(t`Use ${text}`, editList.replace(context, path, text)),
+        }
+      }),
+    examples: {
+      bad: [
+        tolerationsExample({ key: 'pool', value: 'batch', effect: 'NoSchedule' }),
+        tolerationsExample({ key: 'pool', operator: 'Exists' }),
+        tolerationsExample({ operator: 'Exists' }),
+      ],
+      good: [tolerationsExample('pool=batch:NoSchedule')],
+    },
+  },
+  {
     id: 'toleration-key-only',
     severity: 'info',
     title: 'The toleration needs an empty value',
@@ -79,6 +107,16 @@ function listEnforcedTolerations({ values }: RuleContext): readonly EnforcedTole
     if (typeof text === 'string') tolerations.push({ path: [...tolerationsPath, String(index)], text })
   }
   return tolerations
+}
+
+/** Writes a toleration of Kubernetes as vCluster parses it. Returns null for anything else. */
+function formatToleration(item: Json): string | null {
+  const [key, operator, value, effect] = ['key', 'operator', 'value', 'effect'].map((field) =>
+    read.scalarAsString(item, [field]),
+  )
+  if (operator === 'Exists') return key || effect ? `${key}:${effect}` : '*'
+  if (!key || (operator && operator !== 'Equal')) return null
+  return effect ? `${key}=${value}:${effect}` : `${key}=${value}`
 }
 
 function checkSyntax(context: RuleContext, { path, text }: EnforcedToleration): readonly RawFinding[] {
@@ -135,6 +173,6 @@ function checkBareKey(context: RuleContext, { path, text }: EnforcedToleration):
   return [{ paths: [path], message, fix: anyValueFix }]
 }
 
-function tolerationsExample(...enforceTolerations: string[]): RuleExample {
+function tolerationsExample(...enforceTolerations: Json[]): RuleExample {
   return ruleExample.syncToHost({ pods: { enforceTolerations } })
 }

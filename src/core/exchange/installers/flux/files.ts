@@ -17,6 +17,7 @@ import {
 } from '../shared/target.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'
 import { type DownloadValues, buildDownloadValues } from '../shared/download-values.ts'
+import { explainPriorityClassPatch, movePriorityClassToPatch } from './priority-class.ts'
 
 // Writes the objects with which Flux installs one virtual cluster: a Namespace, a HelmRepository and a
 // HelmRelease.
@@ -58,10 +59,18 @@ export function buildFluxFiles(input: DownloadInput): DownloadResult {
       message: t`The address of a chart in an OCI registry has the form oci://HOST/PATH/CHART.`,
     }
   }
-  const values = buildFluxValues(helmReleaseRef, buildDownloadValues(input))
+  const downloadValues = buildDownloadValues(input)
+  const { values: publicValues, specFields: patchFields } = movePriorityClassToPatch(
+    downloadValues.publicValues,
+    { name: config.release.name },
+    input.catalog.userChart?.valuesPrefix,
+  )
+  const values = buildFluxValues(helmReleaseRef, { ...downloadValues, publicValues })
   const objects = [buildNamespaceObject(config.release), source.helmRepository]
   if (values.configMap) objects.push(values.configMap)
-  objects.push(buildHelmRelease(input, helmReleaseRef, { ...source.specFields, ...values.specFields }))
+  objects.push(
+    buildHelmRelease(input, helmReleaseRef, { ...source.specFields, ...values.specFields, ...patchFields }),
+  )
 
   const text = formatYamlDocuments(objects.map(disableSubstitution))
   const files: DownloadFile[] = [{ name: toYamlFileName(helmReleaseRef), text, language: 'yaml' }]
@@ -69,7 +78,8 @@ export function buildFluxFiles(input: DownloadInput): DownloadResult {
     const secretObjects = [buildNamespaceObject(config.release), disableSubstitution(values.secret)]
     files.push(createFileWithSecretsWarning(secretObjectsFile, formatYamlDocuments(secretObjects)))
   }
-  return { ok: true, files, notes: listNotes(input, objects, values) }
+  const patchNotes = patchFields ? [explainPriorityClassPatch()] : []
+  return { ok: true, files, notes: [...listNotes(input, objects, values), ...patchNotes] }
 }
 
 /**

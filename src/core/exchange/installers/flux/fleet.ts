@@ -16,6 +16,8 @@ import { createFileWithSecretsWarning, secretObjectsFile } from '../shared/priva
 import type { DownloadFile } from '../shared/download-file.ts'
 import { buildNamespaceObject, formatYamlDocuments } from '../shared/target.ts'
 import { prependEtcdStartAdvice } from '../fleet/etcd-advice.ts'
+import { patchValuesText } from '../../../text/values/patch/patch-text.ts'
+import { explainPriorityClassPatch, movePriorityClassToPatch } from './priority-class.ts'
 
 // Writes the Flux files for a fleet: several virtual clusters that share one values file.
 
@@ -55,11 +57,16 @@ export const writeFluxFleet: FleetWriter = (input) => {
   const overlayFiles = input.fleet.names.map((name) =>
     createFleetFile(`clusters/${name}/kustomization.yaml`, formatOverlay(input, name)),
   )
+  // The base does not know the name of the release.
+  const { values, specFields: patchFields } = movePriorityClassToPatch(input.sharedValues, {
+    labelSelector: 'app=vcluster',
+  })
+  const valuesYaml = patchFields ? patchValuesText(input.sharedValuesYaml, values) : input.sharedValuesYaml
   return {
     files: [
       createFleetFile('sync.yaml', formatFluxKustomization()),
-      createFleetFile('base/values.yaml', input.sharedValuesYaml),
-      createFleetFile('base/release.yaml', formatYamlDocuments(buildBaseObjects(input))),
+      createFleetFile('base/values.yaml', valuesYaml),
+      createFleetFile('base/release.yaml', formatYamlDocuments(buildBaseObjects(input, patchFields))),
       createFleetFile('base/kustomization.yaml', formatBaseKustomization()),
       ...overlayFiles,
       ...buildSecretFiles(input),
@@ -74,6 +81,7 @@ export const writeFluxFleet: FleetWriter = (input) => {
     ],
     notes: [
       t`sync.yaml uses the repository that Flux was bootstrapped with. Keep ${fleetFolder} outside the path of that bootstrap.`,
+      ...(patchFields ? [explainPriorityClassPatch()] : []),
     ],
   }
 }
@@ -108,7 +116,7 @@ function formatBaseKustomization(): string {
 }
 
 /** Returns the objects of the Kustomize base. An overlay gives them the namespace of one virtual cluster. */
-function buildBaseObjects(input: FleetInput): readonly JsonObject[] {
+function buildBaseObjects(input: FleetInput, patchFields: JsonObject | null): readonly JsonObject[] {
   const ociRepositoryUrl = findOfflineChartRepositoryUrl(input.config)
   const repositorySpec = ociRepositoryUrl
     ? { type: 'oci', url: ociRepositoryUrl }
@@ -122,13 +130,19 @@ function buildBaseObjects(input: FleetInput): readonly JsonObject[] {
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata },
     { apiVersion: 'source.toolkit.fluxcd.io/v1', kind: 'HelmRepository', metadata, spec: repositorySpec },
-    { ...helmReleaseHeader, spec: { interval: '10m', timeout: '10m', chart, valuesFrom } },
+    { ...helmReleaseHeader, spec: { interval: '10m', timeout: '10m', chart, valuesFrom, ...patchFields } },
   ]
 }
 
 function formatOverlay({ chartVersion, getClusterOverrides }: FleetInput, clusterName: string): string {
-  const values = getClusterOverrides(clusterName)
-  const releaseFields = { releaseName: clusterName, chart: { spec: { version: chartVersion } } }
+  const { values, specFields } = movePriorityClassToPatch(getClusterOverrides(clusterName), {
+    name: clusterName,
+  })
+  const releaseFields = {
+    releaseName: clusterName,
+    chart: { spec: { version: chartVersion } },
+    ...specFields,
+  }
   const spec = Object.keys(values).length > 0 ? { ...releaseFields, values } : releaseFields
   return formatKustomization({
     namespace: addVclusterPrefix(clusterName),

@@ -10,7 +10,7 @@ import { helmYamlOptions } from '../../../text/go/yaml-schema.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { deriveValuesOnly } from '../../../derive-values.ts'
 import { anyTree } from '../../../text/values/tree.arbitrary.ts'
-import { getAtPath } from '../../../text/values/tree.ts'
+import { getAtPath, read, unsetAtPath } from '../../../text/values/tree.ts'
 import { dumpValuesYaml } from '../../../text/values/write-yaml.ts'
 import { readValues } from '../../../text/values/yaml.ts'
 import { argoCdInstaller } from '../argo-cd/index.ts'
@@ -21,6 +21,7 @@ import { madeFiles } from './made-files.fixture.ts'
 import { targetInput } from './target-input.fixture.ts'
 import type { DownloadInput } from './target.ts'
 import { endsOf, runsOf } from '../../../../testing/test-depth.setup.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 
 const asHelm = (text: string | undefined): JsonObject => {
   const result = readValues(text ?? '')
@@ -57,10 +58,13 @@ function delivered(input: DownloadInput): Record<string, Json> {
   }
 }
 
+const classPath = valuePaths.controlPlanePriorityClass
+
 const same = (values: JsonObject): Record<string, Json> => ({
   file: values,
   argocd: values,
-  flux: values,
+  // A patch sets the class.
+  flux: read.string(values, classPath) ? unsetAtPath(values, classPath) : values,
   // The provider keeps the old values if there are none.
   clusterApiTool: Object.keys(values).length > 0 ? values : { sync: {} },
 })
@@ -78,9 +82,9 @@ describe.each(endsOf(readdirSync(folder)))('recorded cases of %s', async (file) 
 
   test('all targets pass the same values', () => {
     if (!catalog) throw new Error(chart)
-    for (const read of all) {
-      if (!read.ok) continue
-      const config = { ...defaultConfig, chart, overrides: read.values }
+    for (const result of all) {
+      if (!result.ok) continue
+      const config = { ...defaultConfig, chart, overrides: result.values }
       const view = deriveValuesOnly(config, catalog)
       const shown = { ...view, valuesYaml: dumpValuesYaml(catalog, view.minimalOverrides) }
       const input = { config, catalog, view: shown, secrets: null, options: { ociChart: null } }
