@@ -29,7 +29,10 @@ export function SuggestInput({ suggestions, ...inputProps }: SuggestInputProps):
   const matches = dropDuplicateValues(suggestions).filter(({ value }) =>
     value.toLowerCase().includes(searchText),
   )
-  const options = matches.map(({ value, note, isDiscouraged }) => ({
+  // Once a whole value is typed, the list would only cover the warning below the field.
+  const exactMatch = matches.find(({ value }) => value.toLowerCase() === searchText)
+  const isComplete = exactMatch !== undefined && (matches.length === 1 || exactMatch.isDiscouraged === true)
+  const options = (isComplete ? [] : matches).map(({ value, note, isDiscouraged }) => ({
     id: value,
     isSelected: value === inputProps.value,
     content: (

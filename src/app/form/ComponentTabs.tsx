@@ -100,10 +100,10 @@ function TabbedFields({ group, tabs }: ComponentTabsProps): React.JSX.Element {
   const selectedTabId = useSelectedTabId({ tabOptions, areComponentsEqual })
   const selectedComponent = tabs.find((tab) => buildTabId(group, tab) === selectedTabId)
   const isAllSelected = selectedComponent === undefined
-  const otherComponents = isAllSelected ? [] : tabs.filter((tab) => tab !== selectedComponent)
-  const otherTabFindings = useFieldFindings(
-    otherComponents.flatMap(({ entries }) => entries.map(getEntryElementId)),
-  )
+  const hiddenEntries = isAllSelected
+    ? listExcludedEntries(tabs)
+    : tabs.filter((tab) => tab !== selectedComponent).flatMap(({ entries }) => entries)
+  const otherTabFindings = useFieldFindings(hiddenEntries.map(getEntryElementId))
   // The tab "All" shows the fields of the first component, so it uses the React key of that component.
   // Unfinished input then survives when the user switches between "All" and the first component.
   const fieldsKey = (selectedComponent ?? tabs[0])?.title
@@ -136,11 +136,16 @@ function TabbedFields({ group, tabs }: ComponentTabsProps): React.JSX.Element {
  * its value to its mirrored paths: the paths of the fields with the same title in the other components.
  */
 function buildAllTabEntries([firstTab, ...otherTabs]: readonly ComponentTab[]): readonly FieldEntry[] {
+  const excludedEntries = listExcludedEntries(otherTabs)
   return (firstTab?.entries ?? []).map((entry) => ({
     ...entry,
+    ...excludedEntries.find(({ title }) => title === entry.title)?.exclusionFromAll,
     listMirroredPaths: (config, view) => listPathsWithTitle(entry.title, otherTabs, { config, view }),
   }))
 }
+
+const listExcludedEntries = (tabs: readonly ComponentTab[]): readonly FieldEntry[] =>
+  tabs.flatMap(({ entries }) => entries).filter((entry) => entry.exclusionFromAll)
 
 function listPathsWithTitle(
   title: string,
@@ -149,7 +154,9 @@ function listPathsWithTitle(
 ): readonly string[] {
   const applicableTabs = tabs.filter((tab) => isApplicable(tab, state))
   const entries = applicableTabs.flatMap((tab) => tab.entries)
-  const matchingEntries = entries.filter((entry) => entry.title === title && isApplicable(entry, state))
+  const matchingEntries = entries.filter(
+    (entry) => entry.title === title && !entry.exclusionFromAll && isApplicable(entry, state),
+  )
   return matchingEntries.map(({ path }) => path)
 }
 

@@ -5,6 +5,8 @@ import { listFolderEntries } from '../base/loading/open-user-chart.ts'
 import { messages } from './file-messages.ts'
 import { openImportText } from './import-session.ts'
 import { showClusters } from './show-clusters.ts'
+import { readFileHeader } from '../../core/index.ts'
+import { useClusters } from '../base/state/clusters.ts'
 
 // Reads folders, zip files and several files that the user has dropped or chosen, and imports the virtual
 // clusters in them. The limits for a zip file apply to folders and loose files too.
@@ -73,6 +75,19 @@ async function openClustersInFiles(
     return
   }
   await showClusters(displayName, files).catch(reportLoadFailure)
+  if (zipExtensionPattern.test(displayName)) skipTableForOwnZip(files)
+}
+
+/** Our zip of one virtual cluster has its values at the top, and may install it with several tools. */
+function skipTableForOwnZip(files: readonly NamedFile[]): void {
+  const { assessment, files: shownFiles } = useClusters.getState()
+  const valuesFile = files.find(({ name }) => name === 'values.yaml')
+  const header = valuesFile && readFileHeader(valuesFile.text)
+  if (!header || shownFiles !== files) return
+  const isOneCluster = assessment.clusters.every(
+    ({ importedRelease }) => importedRelease.release.name === header.name,
+  )
+  if (isOneCluster) openImportText(valuesFile.text, valuesFile)
 }
 
 function notifyIfFailed(pendingFiles: Promise<readonly NamedFile[]>): Promise<readonly NamedFile[] | null> {

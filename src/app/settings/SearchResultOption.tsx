@@ -10,6 +10,7 @@ import { findSearchResultTarget } from './search-result-target.ts'
 import { formatValueColumn, readResultValue } from './search-result-value.ts'
 import styles from './Results.module.css'
 import { SettingTags } from './SettingTags.tsx'
+import { addComponentName } from '../base/text/setting-title.ts'
 
 // One result of the settings search, with its title, its path and its current value. A result is one of
 // these:
@@ -40,7 +41,7 @@ export function SearchResultOption({
     // The minimal overrides contain only the values that differ from the chart defaults.
     return getAtPath(view.minimalOverrides, path) !== undefined
   })
-  const title = result.title || formatPath(path.slice(-1))
+  const title = addComponentName(result.title || formatPath(path.slice(-1)), result.pathText)
   // A part of a setting, such as `extraArgs/--v`, is shown as `extraArgs --v`.
   const subtitle = guide?.help ?? result.pathText.replace('/', ' ')
   const proseClass = styles['words']

@@ -123,7 +123,8 @@ export function RequiredResourcesLabel({
   // If the user has set a volume size, each node has one volume of that size. There is no `customVolumeGi` if
   // the user has set none, or if the code that reads it is still loading.
   const totalDiskGi = customVolumeGi ? customVolumeGi * nodeCount : presetDiskGi
-  const text = `${messages.nodes(nodeCount)} · ${messages.diskSize(totalDiskGi)}`
+  const diskText = resources.hasExistingVolume ? messages.existingVolume() : messages.diskSize(totalDiskGi)
+  const text = `${messages.nodes(nodeCount)} · ${diskText}`
   return <span className={styles['needs']}>{text}</span>
 }
 

@@ -66,6 +66,7 @@ export const messages = {
   moreStartingPoints: () => t`More starting points`,
   teamStartingPoints: () => t`Starting points of your team`,
   needsChartVersion: (minor: string) => t`needs vCluster ${minor} or later`,
+  existingVolume: () => t`existing volume`,
   diskSize: (sizeGi: number) => (sizeGi === 0 ? t`no disk` : t`${sizeGi} Gi disk`),
   nodes: (count: number) => (count === 1 ? t`1 node` : t`${count} nodes`),
   registryHelp: () => t`All images come from here, and the chart as well.`,

@@ -108,6 +108,8 @@ export interface FieldEntry {
    * components.
    */
   readonly listMirroredPaths?: (config: Config, view: DerivedView) => readonly string[]
+  /** The tab "All" does not write this field. Its field of the same title then has this help, to say why. */
+  readonly exclusionFromAll?: Pick<FieldEntry, 'help'>
   /** A sentence that says what the host cluster must provide. It is shown below a switch that is on. */
   readonly hostRequirementText?: string
   /** The field is shown only if its setting has a value, because few people need it. */

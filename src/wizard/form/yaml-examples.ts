@@ -32,7 +32,7 @@ node-pool: control-plane`,
       release: my-vcluster`,
   coreDnsSpread: `- maxSkew: 1
   topologyKey: kubernetes.io/hostname
-  whenUnsatisfiable: ScheduleAnyway
+  whenUnsatisfiable: DoNotSchedule
   labelSelector:
     matchLabels:
       k8s-app: vcluster-kube-dns`,
@@ -62,35 +62,16 @@ node-pool: control-plane`,
   value: "200"`,
   etcdEnv: `- name: ETCD_LOG_LEVEL
   value: warn`,
-  distroEnv: `- name: HTTPS_PROXY
-  value: http://proxy.internal.example:3128`,
-  apiServerArgs: `- --audit-log-path=-
-- --event-ttl=2h`,
+  distroEnv: `- name: TZ
+  value: UTC`,
+  apiServerArgs: `- --event-ttl=2h`,
   controllerManagerArgs: `- --terminated-pod-gc-threshold=500`,
   schedulerArgs: `- --v=3`,
-  apiServerCommand: `- /binaries/kube-apiserver
-- --advertise-address=127.0.0.1`,
-  controllerManagerCommand: `- /binaries/kube-controller-manager
-- --leader-elect=false`,
-  schedulerCommand: `- /binaries/kube-scheduler
-- --leader-elect=false`,
   k3sArgs: `- --kube-apiserver-arg=event-ttl=2h`,
-  k3sCommand: `- /binaries/k3s
-- server`,
   k0sArgs: `- --debug`,
-  k0sCommand: `- /binaries/k0s
-- controller`,
-  k0sConfig: `apiVersion: k0s.k0sproject.io/v1beta1
-kind: Cluster
-metadata:
-  name: k0s`,
-  etcdArgs: `- --quota-backend-bytes=8589934592
-- --auto-compaction-retention=1h`,
+  etcdArgs: `- --auto-compaction-retention=1h`,
   kineArgs: `- --datastore-max-open-connections=20
 - --datastore-max-idle-connections=5`,
-  containerCommand: `- /vcluster`,
-  containerArgs: `- start
-- --debug`,
   distroResources: `requests:
   cpu: 40m
   memory: 64Mi
@@ -102,11 +83,8 @@ runAsNonRoot: true
 seccompProfile:
   type: RuntimeDefault`,
   containerSecurityContext: `allowPrivilegeEscalation: false
-runAsNonRoot: true
-runAsUser: 12345
-runAsGroup: 12345
-capabilities:
-  drop: [ALL]`,
+seccompProfile:
+  type: RuntimeDefault`,
   labels: `team: platform`,
   annotations: `example.com/owner: platform-team`,
   podAnnotations: `prometheus.io/scrape: "false"`,

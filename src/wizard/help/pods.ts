@@ -175,7 +175,7 @@ export const placementHelp: HelpTable = nestHelp('controlPlane', {
     help: 'By default, two CoreDNS pods cannot share a node, so with a single node the second one stays Pending. A value here replaces that rule.',
   },
   'coredns.priorityClassName': {
-    help: 'Priority of the CoreDNS pods. The class must exist in the cluster that schedules them.',
+    help: 'Priority of the CoreDNS pods. The class must exist in the virtual cluster, and has an effect on shared nodes only if classes are synced.',
   },
 })
 

@@ -82,7 +82,9 @@ function* misfits({ format, options, example }: FieldEntry, fact: ChartSetting):
     if (options && !options.includes(String(value))) yield `default ${value} is not an option`
   if (options && new Set(options).size < options.length) yield 'duplicate option'
   if (example !== undefined && !isExample(example, fact)) yield `example is not of type ${fact.type}`
-  if (example === undefined && (fact.type === 'object' || fact.type === 'array'))
+  // No short example can replace a whole command line.
+  const isCommandLine = ['command', 'args'].includes(fact.path.at(-1) ?? '')
+  if (example === undefined && !isCommandLine && (fact.type === 'object' || fact.type === 'array'))
     yield 'YAML without an example'
 }
 

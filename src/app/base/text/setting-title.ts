@@ -29,9 +29,16 @@ export function findSettingTitle(path: Path): string {
   const allFields = valueEditingSteps.flatMap(listStepFields)
   const field = allFields.find((candidate) => candidate.path === dottedPath)
   if (!field) return formatPath(path)
-  const title = translate(field.title)
-  const shouldMentionEtcd = dottedPath.startsWith(etcdPrefix) && !title.includes('etcd')
-  return shouldMentionEtcd ? t`etcd: ${title}` : title
+  return addComponentName(translate(field.title), dottedPath)
+}
+
+/** Several components have fields with the same title, such as "Memory request". */
+export function addComponentName(title: string, dottedPath: string): string {
+  if (dottedPath.startsWith(etcdPrefix)) return title.includes('etcd') ? title : t`etcd: ${title}`
+  if (dottedPath.startsWith('controlPlane.coredns.'))
+    return title.includes('Core') ? title : `CoreDNS: ${title}`
+  const isSharedSetting = /^controlPlane\.statefulSet\.(?:resources|scheduling)\./.test(dottedPath)
+  return isSharedSetting && !/control.plane/i.test(title) ? t`Control plane: ${title}` : title
 }
 
 /** Whether a path is the whole backing store block, or the switch that enables one of the stores. */

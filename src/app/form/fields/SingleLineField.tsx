@@ -12,6 +12,7 @@ import { controlMessages, formMessages } from '../messages.ts'
 import { createTextCodec } from '../codecs/text-codec.ts'
 import { useIsSetToNull, useSettingInput } from './use-setting.ts'
 import { SettingFrame } from './SettingFrame.tsx'
+import { secretPlaceholder } from '../../../core/index.ts'
 
 // The form control for one line of text or a number, with a list if the field has suggestions. A field with a
 // "lens" edits only a part of its setting, such as one flag in a list, and that part has its own type and
@@ -45,12 +46,13 @@ export function SingleLineField({ setting, entry, ids }: ControlProps): React.JS
   const hasLongText = !isNumber && Math.max(text.length, usualPlaceholder.length) > maxNarrowTextLength
   const { isFullWidth, freezeWidth, releaseWidth } = useFreezableWidth({ hasLongText })
   const hasError = error !== null
+  const lacksSecret = text.includes(secretPlaceholder)
   const inputProps = {
     id: ids.control,
     value: text,
     placeholder: mustBeFilledIn || isDefaultDeleted ? formatExample(entry) : usualPlaceholder,
     mono: true,
-    invalid: hasError,
+    invalid: hasError || lacksSecret,
     'aria-describedby': ids.describedBy({ hasError }),
     onFocus: () => {
       freezeWidth()
@@ -62,7 +64,7 @@ export function SingleLineField({ setting, entry, ids }: ControlProps): React.JS
     },
   }
   const PlainInput = isNumber ? NumberInput : TextInput
-  const fillInBadgeLabel = mustBeFilledIn && text === '' ? formMessages.toFillIn() : null
+  const fillInBadgeLabel = (mustBeFilledIn && text === '') || lacksSecret ? formMessages.toFillIn() : null
   return (
     <SettingFrame
       id={ids.control}

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { act, screen, waitFor } from '@testing-library/react'
+import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { defaultConfig, getAtPath, type JsonObject, type Config } from '../../../core/index.ts'
@@ -158,19 +158,29 @@ const priorities = ({ overrides }: Config): readonly unknown[] =>
   )
 const isChosen = (name: string): boolean => screen.getByRole<HTMLInputElement>('radio', { name }).checked
 
-test('"All" writes each component, and says so if they differ', async () => {
+test('"All" writes the class of the host’s pods, and says so if they differ', async () => {
   const { user, config } = await openPage({ at: 'scheduling', config: withEtcd(members(3)) })
   await user.click(screen.getByText('Selectors, tolerations and priority'))
   await user.click(screen.getByRole('radio', { name: 'All' }))
   await user.type(screen.getByLabelText('Priority class'), 'high')
-  expect(priorities(config())).toEqual(['high', 'high', 'high'])
+  expect(priorities(config())).toEqual(['high', 'high', undefined])
+  screen.getByText(/^Not for CoreDNS/)
   await user.click(screen.getByRole('radio', { name: 'etcd' }))
   await user.type(screen.getByLabelText('Priority class'), 'er')
-  expect(priorities(config())).toEqual(['high', 'higher', 'high'])
+  expect(priorities(config())).toEqual(['high', 'higher', undefined])
   await user.keyboard('{Backspace}{Backspace}{Backspace}')
-  expect(priorities(config())).toEqual(['high', 'hig', 'high'])
+  expect(priorities(config())).toEqual(['high', 'hig', undefined])
   await user.click(screen.getByRole('radio', { name: 'All' }))
   screen.getByText(/^The components differ/)
+})
+
+test('"All" shows the warning about a class of CoreDNS', async () => {
+  await openPage({
+    at: 'scheduling',
+    config: withEtcd({}, { coredns: { priorityClassName: 'high' } }),
+  })
+  await within(screen.getByRole('main')).findByRole('button', { name: /^Remove the priority class/ })
+  expect(isChosen('All')).toBe(true)
 })
 
 test('shows the error of a component whose tab is closed, and opens the tab of a field', async () => {

@@ -163,7 +163,7 @@ const kubeconfigSection: FormRow = {
     {
       path: 'exportKubeConfig.additionalSecrets',
       title: 'Additional Secrets',
-      help: 'More kubeconfigs. Each needs its own server.',
+      help: 'More kubeconfigs, on the host. Each needs its own server.',
       example:
         '- name: team-a-kubeconfig\n  namespace: team-a\n  server: https://my-vcluster.vcluster-my-vcluster',
     },

@@ -21,20 +21,20 @@ export const rateLimitsSection: FormRow = {
   summarise: (_, { effectiveValues }) => {
     const maxReads = formatLimit(maxReadsLens, effectiveValues)
     const maxWrites = formatLimit(maxWritesLens, effectiveValues)
-    return t`${maxReads} reads, ${maxWrites} writes`
+    return t`${maxReads} + ${maxWrites} requests`
   },
   entries: [
     {
       path: extraArgsPath,
       title: 'Max requests in flight',
-      help: 'Concurrent reads. A higher limit needs more memory.',
+      help: 'The sum of both is one limit for reads and writes.',
       format: 'natural',
       lens: maxReadsLens,
     },
     {
       path: extraArgsPath,
       title: 'Max mutating requests in flight',
-      help: 'Concurrent writes. A higher limit adds load on the store.',
+      help: 'Neither protects the host: the syncer throttles itself.',
       format: 'natural',
       lens: maxWritesLens,
     },

@@ -12,6 +12,7 @@ import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
 import { getReplicasPath } from '../../form/pod-components.ts'
 import { nodeFailuresQuestion } from '../high-availability/node-failures-question.ts'
 import { backingStoreQuestion } from './choice.ts'
+import { keepOneStore } from './keep-one-store.ts'
 
 // Prepares the config before the fix for a finding is applied. A fix sets only a few values. But if it
 // switches the backing store or adds replicas, it in effect answers a question of the wizard. This file gives
@@ -35,9 +36,7 @@ const oneFailureAnswer = 'one'
 
 /**
  * Answers the questions "Backing store" and "Nodes that may fail" as the patch of a fix implies. No question
- * is answered in two cases:
- * - The virtual cluster is running. It must not change more than the fix says.
- * - Several stores are switched on. No answer describes that state.
+ * is answered for a running virtual cluster, which must not change more than the fix says.
  */
 export function answerQuestionsImpliedByFix(
   config: Config,
@@ -49,9 +48,13 @@ export function answerQuestionsImpliedByFix(
   // same version.
   const topologyAfterFix = readTopology(applyPatch(config, { ...patch, chart: config.chart }), environment)
   const isNewCluster = config.cluster.previous === null && !config.release.isUpgrade
-  const hasSeveralStores =
-    topologyBeforeFix.enabledStores.length > 1 || topologyAfterFix.enabledStores.length > 1
-  if (!isNewCluster || hasSeveralStores) return { answeredConfig: config, remainingPatch: patch }
+  if (!isNewCluster || topologyAfterFix.enabledStores.length > 1)
+    return { answeredConfig: config, remainingPatch: patch }
+  if (topologyBeforeFix.enabledStores.length > 1)
+    return {
+      answeredConfig: keepOneStore(config, topologyAfterFix.declaredStore, environment),
+      remainingPatch: {},
+    }
 
   // 1. The fix replaces SQLite so that several replicas can run. That answers both questions. This case needs
   //    a host cluster, because replacing SQLite can bring in deployed etcd.

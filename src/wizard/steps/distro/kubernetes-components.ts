@@ -33,12 +33,12 @@ export const kubernetesComponentFields: readonly FieldEntry[] = [
     path: `${apiServerPath}.command`,
     title: 'API server command',
     help: 'Replaces all flags. For debugging only.',
-    example: yamlExamples.apiServerCommand,
   },
   {
     path: `${controllerManagerPath}.enabled`,
     title: 'Controller manager',
-    help: 'Creates the pods of Deployments and other workloads.',
+    help: 'A new control plane is never ready without it.',
+    isHiddenUnlessSet: true,
   },
   {
     path: `${controllerManagerPath}.extraArgs`,
@@ -50,7 +50,6 @@ export const kubernetesComponentFields: readonly FieldEntry[] = [
     path: `${controllerManagerPath}.command`,
     title: 'Controller manager command',
     help: 'Runs in place of kube-controller-manager and its flags.',
-    example: yamlExamples.controllerManagerCommand,
   },
   // The virtual scheduler has a newer and an older switch. The newer switch needs no `when`, because the form
   // hides a field whose path the chart lacks. From 0.26 on, the older switch appears only if the values still
@@ -79,7 +78,6 @@ export const kubernetesComponentFields: readonly FieldEntry[] = [
     path: `${schedulerPath}.command`,
     title: 'Scheduler command',
     help: 'Runs in place of kube-scheduler and its flags.',
-    example: yamlExamples.schedulerCommand,
   },
 ]
 

@@ -182,7 +182,6 @@ function buildDistroSection(distro: 'k3s' | 'k0s', extraField: FieldEntry): Form
         path: `${path}.command`,
         title: 'Command',
         help: 'Replaces all flags. For debugging only.',
-        example: yamlExamples[`${distro}Command`],
       },
       ...buildEnvAndResourceFields(path),
       {
@@ -244,7 +243,6 @@ export const distroStep: Step = {
           path: 'controlPlane.distro.k0s.config',
           title: 'k0s configuration',
           help: 'Replaces the whole configuration, including storage.',
-          example: yamlExamples.k0sConfig,
         }),
       ],
     },

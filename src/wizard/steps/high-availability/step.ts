@@ -237,7 +237,7 @@ const dnsSection: CollapsibleSection = {
     {
       path: `${corednsPath}.overwriteConfig`,
       title: 'Custom Corefile',
-      help: 'Replaces the generated Corefile. Keep port 1053.',
+      help: 'Replaces the default. Keep port 1053, ready and health.',
       when: whenSettingIsTrue(`${corednsPath}.enabled`),
     },
   ],

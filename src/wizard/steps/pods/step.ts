@@ -76,13 +76,11 @@ const commandSection: FormRow = {
       path: `${statefulSetPath}.command`,
       title: 'Command',
       help: 'Replaces the entry point of the image. For debugging.',
-      example: yamlExamples.containerCommand,
     },
     {
       path: `${statefulSetPath}.args`,
       title: 'Arguments',
       help: 'Passed to the command of the container.',
-      example: yamlExamples.containerArgs,
     },
     {
       path: `${statefulSetPath}.workingDir`,
@@ -258,7 +256,7 @@ const telemetrySection: FormRow = {
 const runtimeClassField: FieldEntry = {
   path: `${statefulSetPath}.runtimeClassName`,
   title: 'Runtime class',
-  help: 'Must exist, or the pods will not start.',
+  help: 'Must exist on the host, or the pods will not start.',
   example: 'gvisor',
   format: 'dns-subdomain',
   suggestions: suggestHostClasses('runtimeClasses'),
@@ -347,13 +345,13 @@ export const podsAndImageStep: Step = {
             {
               path: 'controlPlane.advanced.serviceAccount.imagePullSecrets',
               title: 'Image pull secrets',
-              help: 'Also added to tenant pods.',
+              help: 'In the host namespace. Also added to tenant pods.',
               example: yamlExamples.pullSecrets,
             },
             {
               path: 'controlPlane.advanced.workloadServiceAccount.imagePullSecrets',
               title: 'Image pull secrets for workloads',
-              help: 'Added only to tenant pods.',
+              help: 'In the host namespace. Added only to tenant pods.',
               example: yamlExamples.pullSecrets,
             },
           ],

@@ -100,6 +100,17 @@ const defineManagementPolicyField = (schedulingPath: string): FieldEntry => ({
   options: ['Parallel', 'OrderedReady'],
 })
 
+const hostClassField = {
+  help: 'Pods with a higher priority are evicted last.',
+  example: 'high-priority',
+  suggestions: suggestHostClasses('priorityClasses'),
+}
+
+const virtualClassField = {
+  help: 'Must exist in the virtual cluster, or DNS stops.',
+  exclusionFromAll: { help: 'Not for CoreDNS: the virtual cluster lacks host classes.' },
+}
+
 function buildPlacementTab({
   id,
   title,
@@ -123,10 +134,8 @@ function buildPlacementTab({
     {
       path: priorityClassPath,
       title: 'Priority class',
-      help: 'Pods with a higher priority are evicted last.',
-      example: 'high-priority',
       format: 'dns-subdomain',
-      suggestions: suggestHostClasses('priorityClasses'),
+      ...(id === 'coredns' ? virtualClassField : hostClassField),
     },
   ]
   // CoreDNS is a Deployment, and only StatefulSets have a pod management policy.
@@ -135,9 +144,21 @@ function buildPlacementTab({
   return { title, when, entries }
 }
 
+/** The field replaces the whole affinity, so its example must keep the replicas apart. */
+function buildAffinityExample(appLabel: string | null): string {
+  if (appLabel === null) return yamlExamples.nodeAffinity
+  return `${yamlExamples.nodeAffinity}
+podAntiAffinity:
+  requiredDuringSchedulingIgnoredDuringExecution:
+    - topologyKey: kubernetes.io/hostname
+      labelSelector:
+        matchLabels:
+          app: ${appLabel}`
+}
+
 const affinityAndSpreadFields = components.flatMap(
-  ({ when, schedulingPath, affinityField, topologySpreadField }): readonly FieldEntry[] => [
-    { path: `${schedulingPath}.affinity`, ...affinityField, example: yamlExamples.nodeAffinity, when },
+  ({ when, schedulingPath, appLabel, affinityField, topologySpreadField }): readonly FieldEntry[] => [
+    { path: `${schedulingPath}.affinity`, ...affinityField, example: buildAffinityExample(appLabel), when },
     {
       path: `${schedulingPath}.topologySpreadConstraints`,
       ...topologySpreadField,

@@ -79,7 +79,7 @@ test.each(cases)('$id needs the resources on its card with $chart', ({ point, ch
   const { manifests, effectiveValues, helmRejections } = written.view
   const { storage, requiredNodeCount } = computeFootprint(manifests, effectiveValues)
   expect([helmRejections, misread(written)]).toEqual([[], false])
-  expect({ diskGi: storage / 2 ** 30, nodeCount: requiredNodeCount }).toEqual(point.requiredResources)
+  expect(point.requiredResources).toMatchObject({ diskGi: storage / 2 ** 30, nodeCount: requiredNodeCount })
 })
 
 function problems({ view }: Written): readonly string[] {

@@ -42,7 +42,11 @@ export interface Preset extends TitledItem<PresetId> {
   /**
    * The disk space in Gi and the number of nodes that it needs. They are shown before the chart is rendered.
    */
-  readonly requiredResources: { readonly diskGi: number; readonly nodeCount: number }
+  readonly requiredResources: {
+    readonly diskGi: number
+    readonly nodeCount: number
+    readonly hasExistingVolume?: true
+  }
   readonly valueToFillIn?: ValueToFillIn
   /** Missing if the control plane runs as pods. */
   readonly deploymentMode?: DeploymentMode
@@ -116,7 +120,7 @@ export const specialPresets: readonly Preset[] = [
     id: 'own-volume',
     title: 'Existing volume',
     summary: 'Mounts an existing volume claim. Limited to one pod.',
-    requiredResources: { diskGi: 0, nodeCount: 1 },
+    requiredResources: { diskGi: 0, nodeCount: 1, hasExistingVolume: true },
     valueToFillIn: { path: 'controlPlane.statefulSet.persistence.dataVolume', title: 'Enter the claim name' },
   },
 ]

@@ -16,7 +16,11 @@ export function AcceptableFindingCard({
   // Accepting a finding writes a comment next to its setting in the values file. A finding with a
   // `filePosition` points to a line and column instead of a setting.
   const pointsToSetting = !finding.filePosition
-  const canBeAccepted = isFileParsable && pointsToSetting && !finding.isEnforcedByTeam
+  // No comment makes Helm accept the file.
+  const isRejectedByHelm = useWizard(
+    ({ view }) => finding.severity === 'error' && view.helmRejections.length > 0,
+  )
+  const canBeAccepted = isFileParsable && !isRejectedByHelm && pointsToSetting && !finding.isEnforcedByTeam
   const acceptLink = { title: t`Accept…`, onClick: () => setAcceptDialogOpen(true) }
   return (
     <>
