@@ -70,3 +70,21 @@ test('a file is imported even if it is dropped before the import has loaded', as
   gate.dispatchEvent(new Event('drop'))
   await expect(wizard.heading).toHaveText('Changes to "team-b-vc"')
 })
+
+test('our own zip of one virtual cluster leads to the form, and not to a table', async ({
+  wizard,
+  page,
+}, info) => {
+  await wizard.open('install')
+  await wizard.whole()
+  const values = await wizard.values()
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: /^Notes and/ }).click()
+  await page.getByRole('button', { name: 'Everything (zip)' }).click()
+  await (await download).saveAs(info.outputPath('own.zip'))
+  await page.getByRole('link', { name: 'Open existing' }).click()
+  await page.locator('input[type=file]').first().setInputFiles(info.outputPath('own.zip'))
+  await page.getByRole('main').getByRole('button', { name: 'Open', exact: true }).click()
+  await expect(wizard.heading).toHaveText('Changes to "my-vcluster"')
+  expect(await wizard.values()).toContain(values)
+})

@@ -69,6 +69,7 @@ export function Tabs({ idPrefix, label, tabs, selectedId, onSelect }: TabsProps)
           aria-selected={id === selectedId}
           aria-controls={buildPanelElementId(idPrefix, id)}
           tabIndex={id === selectedId ? 0 : -1}
+          translate={title.endsWith('.yaml') ? 'no' : undefined}
           title={canShorten ? title : undefined}
           className={joinClassNames(styles['tab'], canShorten && styles['shortened'])}
           onClick={() => onSelect(id)}

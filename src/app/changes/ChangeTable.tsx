@@ -49,7 +49,7 @@ export function ChangeRow({ name, before, after, effect }: ChangeRowProps): Reac
   return (
     <tr>
       <th scope="row">{name}</th>
-      <td className={styles['values']}>
+      <td className={styles['values']} translate="no">
         {before !== after && (
           <>
             {formatValue(before)} <span aria-hidden="true">→</span>

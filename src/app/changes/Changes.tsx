@@ -53,7 +53,7 @@ export default function Changes(): React.JSX.Element {
   const loadingNote = <p aria-busy="true">{messages.calculatingChanges()}</p>
   return (
     <div className={styles['changes']}>
-      <h1 ref={headingRef} tabIndex={-1}>
+      <h1 translate="no" ref={headingRef} tabIndex={-1}>
         {messages.pageTitle(release.name)}
       </h1>
       {previousRelease && (

@@ -97,8 +97,8 @@ export function placeFindings(
 function isShownElsewhere(finding: Finding, stepId: string, { view }: WizardState): boolean {
   const isOnlyOnFindingsPage = finding.severity === 'info' && finding.rule !== onlyInfoRuleShownAtField
   if (isOnlyOnFindingsPage) return true
-  // A field whose value must still be filled in shows its own hint.
-  if (finding.isValueToFill) return true
+  // An empty field shows its own hint, but one with the placeholder of a secret looks complete.
+  if (finding.isValueToFill) return finding.rule !== 'secret-placeholder-left'
   // If adding nodes would help, the row "Available nodes" already reports the missing nodes.
   // `neededNodeCount` is null if no number of nodes would help.
   const wouldMoreNodesHelp = typeof view.nodeShortage?.neededNodeCount === 'number'

@@ -16,7 +16,7 @@ import { SummaryFold } from '../summary/Summary.tsx'
 import { InstallOptions } from './InstallOptions.tsx'
 import styles from './Install.module.css'
 import { InstallSteps } from './InstallSteps.tsx'
-import { ClassesToCreate, RemainingFindings, ValuesToFillIn, MissingBackups } from './InstallNotices.tsx'
+import { ClassesToCreate, RemainingFindings, ValuesToFillIn } from './InstallNotices.tsx'
 import { messages } from './messages.ts'
 import { RequiredPrograms } from './RequiredPrograms.tsx'
 import { InstallHelp, NotesAndDownloads } from './InstallHelp.tsx'
@@ -145,7 +145,6 @@ function InstallQuestions({ formatId }: FormatProps): React.JSX.Element {
   return (
     <Panel className={styles['choices']}>
       <SummaryFold />
-      {hasHostCluster && <MissingBackups />}
       {hasHostCluster && <TargetChoice formatId={formatId} isFleet={isFleet} />}
       <InstallOptions formatId={formatId} canChooseShell={installLocation !== 'servers'} />
     </Panel>

@@ -1,7 +1,7 @@
 import { diffValues, type Finding, type JsonObject, listActionableFindings } from '../../core/index.ts'
 import { listHostRemedies } from '../../core/exchange/installers/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Panel, StatusText, PanelRow } from '../../ui/Panel.tsx'
+import { Panel, StatusText } from '../../ui/Panel.tsx'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { goToSettingField } from '../base/routing/open-field.ts'
 import { findQuestionPath } from '../base/routing/question-of-finding.ts'
@@ -11,8 +11,6 @@ import { useExportOptions } from '../base/export/export-options.ts'
 import styles from './Install.module.css'
 import { HostSetupCommands } from './Checklist.tsx'
 import { messages } from './messages.ts'
-import { t } from '../../i18n/index.ts'
-import { lacksBackups } from '../../wizard/steps/persistence/backups.ts'
 
 // The notices at the top of the wizard's last step. They say what the user should do before running the
 // commands.
@@ -40,17 +38,6 @@ export function RemainingFindings(): React.JSX.Element | null {
         <FindingCard key={buildFindingKey(finding)} finding={finding} links={buildSettingLinks(finding)} />
       ))}
     </section>
-  )
-}
-
-export function MissingBackups(): React.JSX.Element | null {
-  const isMissing = useWizard(({ config, view }) => lacksBackups(config, view))
-  if (!isMissing) return null
-  return (
-    <PanelRow>
-      <StatusText tone="warning">{t`No backups. Deleting the namespace loses all data.`}</StatusText>{' '}
-      <a href="#persistence">{t`Set up backups`}</a>
-    </PanelRow>
   )
 }
 

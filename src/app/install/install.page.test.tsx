@@ -150,7 +150,6 @@ test('a production cluster without backups is told so in the summary', async () 
     },
   }
   await openInstall({ ...named, overrides })
-  expect(screen.getByRole('button', { name: /^Summary/ }).textContent).toContain('no backups')
   screen.getByText('No backups. Deleting the namespace loses all data.')
 })
 

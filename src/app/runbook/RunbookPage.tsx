@@ -39,7 +39,7 @@ export default function RunbookPage(): React.JSX.Element {
   const hasChapters = runbook !== null && readRunbookFailureReason(runbook) === null
   return (
     <article className={styles['page']} aria-label={t`Runbook`}>
-      <h1 ref={titleRef} tabIndex={-1}>
+      <h1 translate="no" ref={titleRef} tabIndex={-1}>
         {hasChapters ? runbook.title : t`Runbook`}
       </h1>
       {runbook ? <RunbookOrFailure runbook={runbook} /> : busyPlaceholder}

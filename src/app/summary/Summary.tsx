@@ -4,7 +4,6 @@ import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { Fold, Group } from '../../ui/Group.tsx'
 import { Panel, StatusText } from '../../ui/Panel.tsx'
-import { lacksBackups } from '../../wizard/steps/persistence/backups.ts'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
 import { formatSummaryMarkdown } from '../../wizard/summary/markdown.ts'
 import type { SummaryRow } from '../../wizard/summary/row.ts'
@@ -19,6 +18,8 @@ import { allFieldSets, getEntryElementId } from '../../wizard/steps/field-index.
 import { messages } from './messages.ts'
 import styles from './Summary.module.css'
 import { formatTotalFootprint } from './totals.ts'
+import { lacksBackups } from '../../wizard/steps/persistence/backups.ts'
+import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 
 // Displays the summary of a configuration: rows in plain words, each with a link to the control that changes
 // it.
@@ -198,13 +199,16 @@ const previewedStepIds = ['start', 'backing-store']
 /** Shows the summary as a collapsible section. The rows are computed only while the section is open. */
 export function SummaryFold(): React.JSX.Element {
   const preview = useWizard(({ config, view }) =>
-    [
-      ...previewedStepIds.map((stepId) => summariseStep(stepId, view, config)),
-      ...(lacksBackups(config, view) ? [messages.noBackups()] : []),
-    ].join(' · '),
+    previewedStepIds.map((stepId) => summariseStep(stepId, view, config)).join(' · '),
   )
+  const hasNoBackups = useWizard(({ config, view }) => lacksBackups(config, view))
+  const backupNote = useDeploymentMode() === null ? messages.noBackupsOfNamespace() : messages.noBackups()
   return (
-    <InitiallyCollapsedSection title={messages.summary()} summary={preview}>
+    <InitiallyCollapsedSection
+      title={messages.summary()}
+      summary={hasNoBackups ? backupNote : preview}
+      isSet={hasNoBackups}
+    >
       <div className={styles['inset']}>
         <CurrentSummary />
       </div>

@@ -3,8 +3,9 @@ import { pluralSuffix, t } from '../../i18n/index.ts'
 // The texts of the summary of a configuration, and of the comparison of two summaries.
 
 export const messages = {
+  noBackups: () => t`No backups.`,
+  noBackupsOfNamespace: () => t`No backups. Deleting the namespace loses all data.`,
   summary: () => t`Summary`,
-  noBackups: () => t`no backups`,
   errorCount: (count: number) => t`${count} error${pluralSuffix(count)}`,
   warningCount: (count: number) => t`${count} warning${pluralSuffix(count)}`,
   changeButton: () => t`Change`,

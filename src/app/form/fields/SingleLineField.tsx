@@ -64,7 +64,7 @@ export function SingleLineField({ setting, entry, ids }: ControlProps): React.JS
     },
   }
   const PlainInput = isNumber ? NumberInput : TextInput
-  const fillInBadgeLabel = (mustBeFilledIn && text === '') || lacksSecret ? formMessages.toFillIn() : null
+  const fillInBadgeLabel = mustBeFilledIn && text === '' ? formMessages.toFillIn() : null
   return (
     <SettingFrame
       id={ids.control}

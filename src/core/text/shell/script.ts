@@ -110,7 +110,7 @@ const quotedWordOrContinuationPattern = /'(?:[^']|'\\'')*'| \\\n/g
 const posixOnlySyntaxPattern = /[|<>(){}&;`\\]|\$(?![a-z])/
 /** Matches a line that is empty, a comment, or the call of a program that is the same on Windows. */
 const portableLinePattern =
-  /^\s*(?:$|#|(?:argocd|aws|az|clusterctl|crane|docker|eksctl|flux|gcloud|git|helm|kind|kubectl|minikube|oc|sops|terraform|tofu|vcluster|vcluster-wizard|winget) )/
+  /^\s*(?:$|#|(?:argocd|aws|az|cd|clusterctl|crane|docker|eksctl|flux|gcloud|git|helm|kind|kubectl|minikube|oc|scp|sops|terraform|tofu|vcluster|vcluster-wizard|winget) )/
 
 /** Returns the same commands for PowerShell, or null if it cannot run them. */
 export function convertToPowershell(posixCommands: string): string | null {
