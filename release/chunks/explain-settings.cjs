@@ -8,7 +8,7 @@
 `,`
 ${r}`)}
 `}async function ra(e){let t=e.join(`.`),n=(await Promise.all(c.n.map(d.t))).filter(e=>e.reportedPaths.some(e=>function(e,t){return e===t||e.startsWith(`${t}.`)||t===`${e}.enabled`}(e,t))).toSorted((e,t)=>ia(e)-ia(t)),r=n.length-10,i=r>0?`  and ${r} more
-`:``;return di(`Related rules`,n)+i}function ia(e){return u.pt.findIndex(t=>e.severities.includes(t))}function aa(e,t){if(t.length===0)return``;let n=t.map(e=>[``,...e]);return`
+`:``;return di(`Related rules`,n)+i}function ia(e){return u.gt.findIndex(t=>e.severities.includes(t))}function aa(e,t){if(t.length===0)return``;let n=t.map(e=>[``,...e]);return`
 ${e}:
 ${l.r(n)}`}function oa(e,t){return ei([t],e,sa).slice(0,5)}function sa({pathText:e}){let t=!r.a.has(e),n=e.includes(`/--`);return t||n}function ca(e){let t=la(e);return`${[e.pathText.replace(`/--`,` --`),e.title,t.length>0?`(${t.join(`, `)})`:``].filter(Boolean).join(`  `)}
 ${e.help?`  ${e.help}
