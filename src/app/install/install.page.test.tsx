@@ -150,7 +150,7 @@ test('a production cluster without backups is told so in the summary', async () 
     },
   }
   await openInstall({ ...named, overrides })
-  screen.getByText('No backups. Deleting the namespace loses all data.')
+  expect(screen.getByRole('button', { name: /^Summary/ }).textContent).toContain('loses all data')
 })
 
 test('asks first, then shows the commands, and ends with what is optional', async () => {
