@@ -304,10 +304,6 @@ function checkDisruptionBudgetExists(context: RuleContext): readonly RawFinding[
   return [{ ...finding, fix: fix.safe(t`Add a disruption budget for etcd`, budgetEdit) }]
 }
 
-/**
- * Builds an example with deployed etcd. `deploySettings` are the settings beside its `statefulSet`, such as
- * `service`.
- */
 /** Looks for pods that the Services of the chart select, in the host manifests and the user's folder. */
 function hasOwnEtcdPods({ renderedChart, findObjectsInFolder }: RuleContext): boolean {
   return [...(renderedChart?.objects ?? []), ...(findObjectsInFolder?.('StatefulSet') ?? [])].some(
@@ -315,6 +311,10 @@ function hasOwnEtcdPods({ renderedChart, findObjectsInFolder }: RuleContext): bo
   )
 }
 
+/**
+ * Builds an example with deployed etcd. `deploySettings` are the settings beside its `statefulSet`, such as
+ * `service`.
+ */
 function buildEtcdExample(statefulSet: JsonObject, deploySettings: JsonObject = {}): RuleExample {
   return ruleExample.storeAndStatefulSet({
     etcd: { deploy: { enabled: true, statefulSet, ...deploySettings } },

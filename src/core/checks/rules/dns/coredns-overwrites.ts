@@ -2,7 +2,13 @@ import { t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { getAtPath, isSameJson, read } from '../../../text/values/tree.ts'
-import { corednsExample, isCorednsDisabled, runsPods, mayProvideDnsService } from './coredns.ts'
+import {
+  corednsExample,
+  isCorednsDisabled,
+  runsPods,
+  mayProvideDnsService,
+  usesDefaultDeployment,
+} from './coredns.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RawFinding, RuleContext, RuleExample, Rule } from '../../engine/rule.ts'
 import { buildInitManifestExample, parseManifestsText } from '../manifests/parse-init-manifests.ts'
@@ -191,10 +197,7 @@ const pluginImportPattern = /^import (?!\S*\.server$)\S*[/.*]/
 
 function checkProbePlugins({ values }: RuleContext): readonly RawFinding[] {
   const corefile = stripComments(read.string(values, overwriteConfigPath))
-  const hasDefaultProbes =
-    read.string(values, overwriteManifestsPath) === '' &&
-    !read.isTrue(values, [...valuePaths.coredns, 'embedded'])
-  if (corefile === '' || !hasDefaultProbes || !isCorednsInUse(values)) return []
+  if (corefile === '' || !usesDefaultDeployment(values)) return []
   const directives = corefile.split(/[\n{}]/).map((text) => text.trim().split(/\s+/))
   const missingPlugins = Object.entries(probedPortsByPlugin)
     .filter(

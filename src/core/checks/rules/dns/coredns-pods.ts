@@ -15,7 +15,7 @@ import {
   mayCreateObject,
 } from '../manifests/parse-init-manifests.ts'
 import { syncsPriorityClasses, systemPriorityClasses } from '../scheduling/priority-classes.ts'
-import { corednsExample, isCorednsDisabled, runsPods } from './coredns.ts'
+import { corednsExample, usesDefaultDeployment } from './coredns.ts'
 import { buildInstallationModel } from '../../../cluster/failures/installation.ts'
 import { placePods } from '../../../cluster/failures/choose-nodes.ts'
 
@@ -97,11 +97,7 @@ export const corednsPodRules: readonly Rule[] = [
 
 /** Empty unless the default Deployment of CoreDNS gets a class. */
 function readClassName({ values }: RuleContext): string {
-  const hasDefaultDeployment =
-    !isCorednsDisabled(values) &&
-    !read.isTrue(values, [...valuePaths.coredns, 'embedded']) &&
-    read.string(values, [...valuePaths.coredns, 'overwriteManifests']) === ''
-  return hasDefaultDeployment && runsPods(values) ? read.string(values, classPath) : ''
+  return usesDefaultDeployment(values) ? read.string(values, classPath) : ''
 }
 
 function mayExistInside({ values }: RuleContext, className: string): boolean {

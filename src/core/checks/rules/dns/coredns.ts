@@ -12,6 +12,7 @@ import {
   listInitManifests,
   mayCreateObject,
 } from '../manifests/parse-init-manifests.ts'
+import { hasPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
 
 // These rules check CoreDNS, the DNS server of the virtual cluster. It runs in its own pods, or "embedded" in
 // the control plane. Its configuration file is the Corefile.
@@ -191,7 +192,15 @@ export function runsPods(values: JsonObject): boolean {
   return syncsPods || hasPrivateNodes(values)
 }
 
-const hasPrivateNodes = (values: JsonObject): boolean => read.isTrue(values, ['privateNodes', 'enabled'])
+/** Checks whether tenants get their DNS from the Deployment in vCluster's own manifests. */
+export function usesDefaultDeployment(values: JsonObject): boolean {
+  return (
+    !isCorednsDisabled(values) &&
+    !read.isTrue(values, embeddedPath) &&
+    read.string(values, [...valuePaths.coredns, 'overwriteManifests']) === '' &&
+    runsPods(values)
+  )
+}
 
 /** Checks whether the user's manifests, or a Helm chart that mentions DNS, may bring the Service kube-dns. */
 export function mayProvideDnsService(

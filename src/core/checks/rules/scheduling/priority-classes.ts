@@ -6,6 +6,7 @@ import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { hasPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
 
 // These rules check the priority classes of the control plane, etcd and CoreDNS. A class must exist on the
 // host cluster, and should not be one that Kubernetes reserves for itself.
@@ -69,10 +70,7 @@ export const workloadPriorityClassRules: readonly Rule[] = [
 ]
 
 export function syncsPriorityClasses(values: JsonObject, direction: 'fromHost' | 'toHost'): boolean {
-  return (
-    read.isTrue(values, ['sync', direction, 'priorityClasses', 'enabled']) &&
-    !read.isTrue(values, ['privateNodes', 'enabled'])
-  )
+  return read.isTrue(values, ['sync', direction, 'priorityClasses', 'enabled']) && !hasPrivateNodes(values)
 }
 
 function listPriorityClassUses(context: RuleContext): readonly PriorityClassUse[] {

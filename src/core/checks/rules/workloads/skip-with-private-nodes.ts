@@ -1,5 +1,10 @@
+import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import type { Rule } from '../../engine/rule.ts'
+
+export function hasPrivateNodes(values: JsonObject): boolean {
+  return read.isTrue(values, ['privateNodes', 'enabled'])
+}
 
 /**
  * Wraps a rule so that it reports nothing if the virtual cluster has private nodes, which are its own worker
@@ -7,5 +12,5 @@ import type { Rule } from '../../engine/rule.ts'
  */
 export const skipWithPrivateNodes = (rule: Rule): Rule => ({
   ...rule,
-  check: (context) => (read.isTrue(context.values, ['privateNodes', 'enabled']) ? [] : rule.check(context)),
+  check: (context) => (hasPrivateNodes(context.values) ? [] : rule.check(context)),
 })
