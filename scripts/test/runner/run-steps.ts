@@ -17,6 +17,8 @@ export interface Tally {
   readonly passed: number
   readonly failed: number
   readonly skipped?: number
+  /** One line for each failed case. */
+  readonly failures?: readonly string[]
 }
 
 /** The exit code of a step that lacks a program to test with, as in Automake. */

@@ -7,6 +7,7 @@ import { readSources } from './imports.ts'
 import { findPromtool, isAboutAlerts } from './promtool.ts'
 import { cores, runSteps, type Step, type Tally } from './run-steps.ts'
 import { isTest, laterTestsInCi, usualTests } from './tiers.ts'
+import { tallyUnitReport } from './unit-report.ts'
 
 /**
  * Runs one of the three tiers of checks; CONTRIBUTING.md describes them. The last line is
@@ -39,18 +40,7 @@ const vitest = (files: readonly string[]): Step => ({
     `--maxWorkers=${cores}`,
     ...files,
   ],
-  count() {
-    const {
-      numPassedTests = 0,
-      numFailedTests = 0,
-      testResults = [],
-    } = report('unit') as Partial<JsonTestResults>
-    // Tests of another tier are skipped too, but do not count.
-    const skippedTests = testResults
-      .flatMap((file) => file.assertionResults)
-      .filter(({ meta }) => 'missingTool' in meta)
-    return { passed: numPassedTests, failed: numFailedTests, skipped: skippedTests.length }
-  },
+  count: () => tallyUnitReport(report('unit') as Partial<JsonTestResults>),
 })
 
 const playwright = (...args: readonly string[]): Step => ({
@@ -171,8 +161,10 @@ process.env['GOGC'] = '400'
 const tallies = await runSteps(stepsToRun(), (isExhaustive ? 60 : 20) * 60_000)
 for (const note of notes) console.log(note)
 for (const [name, tally] of tallies) if (tally.skipped) console.log(`SKIPPED ${name}: ${tally.skipped}`)
-for (const [name, { failed }] of tallies) if (failed > 0) console.log(`FAILED ${name}: ${failed}`)
-const sum = (key: keyof Tally): number =>
+// A step's own output may be far above, or cut off by a CI service.
+for (const [name, { failed, failures = [] }] of tallies)
+  if (failed > 0) console.log([`FAILED ${name}: ${failed}`, ...failures.slice(0, 10)].join('\n  '))
+const sum = (key: Exclude<keyof Tally, 'failures'>): number =>
   [...tallies.values()].reduce((total, tally) => total + (tally[key] ?? 0), 0)
 const skipped = sum('skipped') > 0 ? `, ${sum('skipped')} skipped` : ''
 console.log(`${sum('passed')} passed, ${sum('failed')} failed${skipped}`)
