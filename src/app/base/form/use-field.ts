@@ -85,7 +85,9 @@ export function useField<Content, Value extends Json | undefined>(
 export function useTextField<Value extends Json>(field: FormField<string, Value>): FieldBinding<string> {
   const binding = useField(field, toText)
   const onBlur = (): void => {
-    const isInputValid = field.schema.safeParse(binding.content).success
+    // Text that was typed while the form loaded can be newer than the last render.
+    const content = pageForm.getValues(field.name) ?? binding.content
+    const isInputValid = field.schema.safeParse(content).success
     // Changes to the config wait in a queue of actions. Valid input has arrived once that queue is empty.
     const isInputInConfig = isInputValid && !hasPendingActions()
     if (isInputInConfig) discardInput(field.name)
