@@ -17,6 +17,7 @@ import { RequestOutputPage } from './RequestOutputPage.tsx'
 import { PasteField } from './PasteField.tsx'
 import { Symptoms } from './Symptoms.tsx'
 import { hasOpenValuesFile } from './diagnosis-input.ts'
+import { readRequestedView } from '../base/routing/route.ts'
 
 // The Troubleshoot task. It finds out what is wrong with a running virtual cluster, and how to fix it. The
 // user pastes output or chooses a symptom on the input page, and then gets one of three result pages.
@@ -50,6 +51,8 @@ function diagnoseHandedOverText(): void {
 /** Gives the result pages their own URL, so that the browser's back button returns to the input page. */
 function useUrlForStage(stage: string): void {
   useEffect(() => {
+    // On a busy page, the user may have gone elsewhere before this effect runs.
+    if (readRequestedView() !== 'broken') return undefined
     const isInputPage = stage === 'ask'
     const expectedHash = isInputPage ? inputPageHash : resultPageHash
     if (location.hash !== expectedHash) location.hash = expectedHash

@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { render, screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { applyPatch, defaultConfig, type JsonObject, type Config } from '../../core/index.ts'
 import { initialiseVisitorDefaults } from '../base/loading/visitor-defaults.ts'
@@ -35,21 +35,32 @@ async function pasteOutput(user: TestPage['user'], text: string): Promise<void> 
   await user.paste(text)
 }
 
+async function waitForInputFocus(): Promise<void> {
+  const field = await screen.findByRole('textbox', { name: 'Paste what you see' })
+  await waitFor(() => expect(document.activeElement).toBe(field))
+}
+
 /** Opens the page with an empty field, which has the focus. */
 async function openBroken(config = defaultConfig): Promise<TestPage> {
   useDiagnosisState.setState({ text: '', enteredNames: {} })
   returnToInputPage()
   const page = await openPage({ at: 'broken', config })
-  const field = await screen.findByRole('textbox', { name: 'Paste what you see' })
-  await waitFor(() => expect(document.activeElement).toBe(field))
+  await waitForInputFocus()
   return page
 }
+
+test('a visitor who has already left is not taken back', async () => {
+  const { default: Troubleshoot } = await import('./Troubleshoot.tsx')
+  await openPage({ at: 'findings' })
+  render(<Troubleshoot />)
+  expect(location.hash).toBe('#findings')
+})
 
 test('a pasted error leads to its cause, the setting behind it and the steps', async () => {
   const size = { controlPlane: { statefulSet: { persistence: { volumeClaim: { size: '20Gi' } } } } }
   const { user, config } = await openPage({ config: withValues(size) })
   await user.click(screen.getByRole('link', { name: 'Troubleshoot' }))
-  await screen.findByRole('textbox', { name: 'Paste what you see' })
+  await waitForInputFocus()
   const before = config()
   await user.paste(sizeChanged)
   const heading = await title('The volume size or storage class blocks the upgrade')
@@ -180,7 +191,7 @@ test('an unknown message comes with its setting, what is wrong there, and one mo
   screen.getByText(/sync.toHost.pods.enabled failed to impress us/)
   screen.getByRole('button', { name: /: 1. Show the setting$/ })
   const [finding] = getWizardState().view.findings
-  screen.getByText(finding?.message ?? 'a finding')
+  expect(screen.getByRole('main').textContent).toContain(finding?.message ?? 'a finding')
   screen.getByRole('textbox', { name: 'Output' })
   screen.getByRole('button', { name: 'Pod is missing' })
 })

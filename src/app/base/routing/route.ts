@@ -98,7 +98,7 @@ function isKnownView(view: string, stepIds: readonly string[]): boolean {
 const nestedRoutePattern = /^(?<view>settings|broken)(?:\/|$)/
 
 /** Returns the view that the current route names, which may not exist. It is empty if there is no route. */
-function readRequestedView(): string {
+export function readRequestedView(): string {
   const route = readCurrentRoute()
   return nestedRoutePattern.exec(route)?.groups?.['view'] ?? resolveRenamedView(route)
 }
