@@ -11,6 +11,7 @@ export default defineConfig({
     // Long timeouts that only catch hanging tests. The benchmarks measure speed.
     testTimeout: 60_000,
     hookTimeout: 120_000,
+    expect: { poll: { timeout: 30_000 } },
     // The tests create many short-lived objects.
     execArgv: ['--max-semi-space-size=64'],
     // Keeps compiled modules for the next run.

@@ -113,3 +113,9 @@ export async function savedBy(save: () => Promise<unknown>): Promise<File> {
     click.mockRestore()
   }
 }
+
+/** Clicks a button that waits for the validation of its form, which is asynchronous. */
+export async function clickWhenEnabled(user: UserEvent, button: HTMLElement): Promise<void> {
+  await waitFor(() => expect(button).toHaveProperty('disabled', false))
+  await user.click(button)
+}

@@ -7,6 +7,8 @@ import '../testing/properties.setup.ts'
 configure({
   // Only a guard against hanging: parts of the page are loaded on demand, even on slow machines.
   asyncUtilTimeout: 30_000,
+  // Announcements repeat texts of the page after a delay, so a query would depend on the machine's speed.
+  defaultIgnore: 'script, style, output[aria-live] > *',
   // By default, every unsuccessful look of a `findBy` prints the whole page.
   getElementError: (message) => new Error(message ?? ''),
 })

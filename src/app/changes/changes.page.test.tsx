@@ -48,7 +48,7 @@ test(
     const copied = await waitFor(() => navigator.clipboard.readText())
     expect(copied).toContain('\n-  chart: {spec: {chart: vcluster, version: 0.36.1}}\n+  chart:')
 
-    const download = within(screen.getByRole('main')).getByRole('button', { name: 'Download 2 files' })
+    const download = await within(screen.getByRole('main')).findByRole('button', { name: 'Download 2 files' })
     const own = await savedBy(() => user.click(download))
     const files = unzipSync(new Uint8Array(await own.arrayBuffer()))
     expect(strFromU8(files['helmrelease-2-0.38.yaml'] ?? new Uint8Array())).toBe(
@@ -184,7 +184,7 @@ test('a defect of a version on the way is listed', { timeout: 60_000 }, async ()
   const { choose } = await openRunning('0.20', values)
   await choose('0.24')
   const note = await screen.findByText(/^On the way, in 0\.21:/, {}, { timeout: 30_000 })
-  expect(note.textContent).toMatch(/runtime ?class/i)
+  expect(note.parentElement?.textContent).toMatch(/runtime ?class/i)
 })
 
 test('a larger disk is a warning that leads to its steps', async () => {

@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react'
+import { act, screen, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { summariseHostCluster, parseKubectlOutput } from '../../core/cluster/host/index.ts'
 import { defaultConfig, type Config } from '../../core/index.ts'
@@ -131,8 +131,9 @@ test('invents no node if none of the real ones can run the pods', async () => {
 test('keeps the last picture, with a message, if Helm rejects the values', async () => {
   await openPage()
   const shown = await picture()
-  dispatchEdit({ edits: [{ op: 'set', path: ['nonsense'], value: 1 }] })
-  expect(await within(shown).findByText('Helm rejects this file')).toBeTruthy()
+  act(() => dispatchEdit({ edits: [{ op: 'set', path: ['nonsense'], value: 1 }] }))
+  // The next pause in typing replaces this headline, so waiting for it could miss it.
+  within(shown).getByText('Helm rejects this file')
   expect((await within(shown).findByRole('alert')).textContent).toMatch(/^Line \d+: .*nonsense/)
   expect(shown.querySelector('[inert]')?.textContent).toContain('Control plane')
 })

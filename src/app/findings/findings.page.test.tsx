@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, expect, test } from 'vitest'
 import { applyPatch, defaultConfig, type Config } from '../../core/index.ts'
-import { openPage, type TestPage } from '../page.fixture.tsx'
+import { openPage, type TestPage, clickWhenEnabled } from '../page.fixture.tsx'
 import { getWizardState } from '../base/state/store.ts'
 
 // The view is loaded on first use, which can be slow on a busy machine.
@@ -58,8 +58,8 @@ test('accepts a finding with a comment in the values file, and reports it again'
   const dialog = within(await screen.findByRole('dialog'))
   expect(dialog.getByRole('button', { name: 'Accept' })).toHaveProperty('disabled', true)
   await user.type(dialog.getByRole('textbox', { name: 'Reason' }), 'A fifth member follows next week')
-  await user.click(dialog.getByRole('button', { name: 'Accept' }))
-  expect(rules()).not.toContain('etcd-replicas-even')
+  await clickWhenEnabled(user, dialog.getByRole('button', { name: 'Accept' }))
+  await waitFor(() => expect(rules()).not.toContain('etcd-replicas-even'))
   expect(values()).toMatch(
     /# vcluster-wizard: accept etcd-replicas-even: A fifth member follows next week\n +replicas: 4/,
   )

@@ -5,7 +5,7 @@ import { firstVisit } from '../../wizard/actions/wander.fixture.ts'
 import { findStepForFinding } from '../base/routing/step-of-finding.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { openPage } from '../page.fixture.tsx'
+import { openPage, clickWhenEnabled } from '../page.fixture.tsx'
 import { formatTotalFootprint } from '../summary/totals.ts'
 
 const form = () => within(screen.getByRole('form'))
@@ -58,7 +58,7 @@ test('a warning without a fix can be accepted at its field', async () => {
   )
   await user.click(within(warning ?? document.body).getByRole('button', { name: 'Accept…' }))
   await user.type(await screen.findByLabelText('Reason'), 'A test')
-  await user.click(screen.getByRole('button', { name: 'Accept' }))
+  await clickWhenEnabled(user, screen.getByRole('button', { name: 'Accept' }))
   await waitFor(() => expect(form().queryByText('Database password in plain text')).toBeNull())
   expect(values()).toContain('A test')
 })

@@ -83,7 +83,7 @@ test('always shows the help, and the path and Reset only with the focus', async 
   expect(screen.queryByText(path)).toBeNull()
   const field = screen.getByRole('textbox', { name: 'Lease duration' })
   await user.type(field, '70')
-  screen.getByText(path)
+  await screen.findByText(path)
   await user.click(screen.getByRole('textbox', { name: 'Retry period' }))
   expect(screen.queryByRole('button', { name: /^Reset/ })).toBeNull()
   await user.click(field)
