@@ -37,7 +37,7 @@ export const customCommandRule: Rule = {
       }),
       ruleExample.k8s({ apiServer: { command: ['/scripts/start-kube-apiserver.sh'] } }),
       ruleExample.k8s({ controllerManager: { command: ['/binaries/kube-controller-manager'] } }),
-      olderDistroExample({ k3s: { enabled: true, command: ['/binaries/k3s', 'server'] } }),
+      olderDistroExample({ k3s: { enabled: true, command: ['/binaries/k3s', 'server', '-d', '/data'] } }),
       olderDistroExample({ k0s: { enabled: true, config: 'kind: Cluster' } }),
     ],
     good: [{}, ruleExample.k8s({ apiServer: { extraArgs: ['--v=4'] } })],
@@ -91,7 +91,8 @@ function describeOutage({ topology }: RuleContext, program: Program, commandLine
     case 'k0s': {
       const externalStoreFlag = program === 'k3s' ? '--datastore-endpoint' : '--config'
       const flag = topology.store === 'sqlite' ? '--data-dir' : externalStoreFlag
-      const mayUseStore = commandLine.includes(flag) || / (?:--config|-c|-d)\b/.test(commandLine)
+      const hasShortFlag = flag === '--data-dir' && / -d\b/.test(commandLine)
+      const mayUseStore = commandLine.includes(flag) || hasShortFlag || / (?:--config|-c)\b/.test(commandLine)
       return mayUseStore
         ? null
         : t`The command of ${program} lacks ${flag}, so it does not use your backing store.`
