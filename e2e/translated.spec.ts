@@ -18,7 +18,7 @@ test('a translated page keeps its counts and verdicts up to date, and its code a
   page,
 }) => {
   const main = page.getByRole('main')
-  const translatedCode = page.locator(':is(pre, code, .view-lines) font')
+  const translatedCode = page.locator(':is(pre, code, bdi, .view-lines) font')
   await wizard.open('high-availability')
   await wizard.whole()
   await page.evaluate(translatePage)

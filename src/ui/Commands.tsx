@@ -3,6 +3,7 @@ import styles from './Commands.module.css'
 import { t } from '../i18n/index.ts'
 import { CopyButton } from './ExportButtons.tsx'
 import { copyButtonAriaLabels } from './messages.ts'
+import { Prose } from './Prose.tsx'
 
 // Shows shell commands with a copy button, alone or as the numbered steps of a procedure.
 
@@ -50,7 +51,13 @@ function getFirstLine(text: string): string {
 }
 
 function renderNote(note: string | undefined): React.ReactNode {
-  return note && <p className={styles['note']}>{note}</p>
+  return (
+    note && (
+      <p className={styles['note']}>
+        <Prose text={note} />
+      </p>
+    )
+  )
 }
 
 /** Commands with a copy button and the expected output. */

@@ -4,6 +4,7 @@ import styles from './Group.module.css'
 import { Icon } from './Icon.tsx'
 import { PanelRow } from './Panel.tsx'
 import { VisuallyHidden } from './Text.tsx'
+import { Prose } from './Prose.tsx'
 
 // Layout components for the form: a titled section, a labelled row, and a collapsible row.
 
@@ -76,7 +77,7 @@ export function LabelledRow(props: LabelledRowProps): React.JSX.Element {
           {badge && <> {badge}</>}
           {actions}
         </div>
-        {note && <small id={noteId}>{note}</small>}
+        {note && <small id={noteId}>{renderProse(note)}</small>}
       </div>
       <div className={styles['control']}>{children}</div>
       {below && <div className={styles['below']}>{below}</div>}
@@ -120,7 +121,9 @@ export function Fold({
           {title}
           {badge && <> {badge}</>}
         </span>
-        <span className={joinClassNames(styles['value'], isSet && styles['isSet'])}>{summary}</span>
+        <span className={joinClassNames(styles['value'], isSet && styles['isSet'])}>
+          {renderProse(summary)}
+        </span>
       </button>
       {!open && whileClosed && <div className={styles['closed']}>{whileClosed}</div>}
       {open && (
@@ -130,4 +133,8 @@ export function Fold({
       )}
     </div>
   )
+}
+
+function renderProse(content: React.ReactNode): React.ReactNode {
+  return typeof content === 'string' ? <Prose text={content} /> : content
 }

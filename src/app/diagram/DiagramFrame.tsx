@@ -9,6 +9,7 @@ import { messages } from './messages.ts'
 import { setPictureFolded, useIsPictureFolded } from './picture-fold.ts'
 import styles from './Picture.module.css'
 import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
+import { Prose } from '../../ui/Prose.tsx'
 
 // The frame around the diagram of the virtual cluster, in which the user can click a node to simulate its
 // failure. The frame has a fixed height, a headline above and one line below. A problem of the values file
@@ -93,7 +94,7 @@ function FileProblemHeadline({ line, message, shortMessage }: FileProblem): Reac
             {': '}
           </>
         )}
-        {shortMessage ?? message}
+        <Prose text={shortMessage ?? message} />
       </StatusText>
     </p>
   )

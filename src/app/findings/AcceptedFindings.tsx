@@ -13,6 +13,7 @@ import { describeShortageRisk, describeWaitingPods } from '../base/text/shortage
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import styles from './Findings.module.css'
 import { acceptMessages } from './messages.ts'
+import { Prose } from '../../ui/Prose.tsx'
 
 // Lists the findings that the user or their team decided to keep, each with its reason and a button that
 // reports it again. There are three kinds: a known shortage of nodes, findings accepted by a comment or by
@@ -70,7 +71,7 @@ function AcceptanceRow({ title, reason, endDate, findingMessages, withdraw }: Ac
         <p className={styles['why']}>{reason}</p>
         {findingMessages.map((message) => (
           <p key={message} className={secondaryTextClassName}>
-            {message}
+            <Prose text={message} />
           </p>
         ))}
         {findingMessages.length === 0 && (

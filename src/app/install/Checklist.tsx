@@ -6,6 +6,7 @@ import { useExportOptions } from '../base/export/export-options.ts'
 import { ScriptBlock } from './ScriptBlock.tsx'
 import styles from './InstallSteps.module.css'
 import { describeNeedForBash } from '../base/export/ShellCommands.tsx'
+import { Prose } from '../../ui/Prose.tsx'
 
 // The checklist on the Install step. It lists the requirements for the host cluster, each with a command that
 // checks it.
@@ -62,7 +63,11 @@ export const HostSetupCommands = ({ remedies }: Pick<ChecklistRow, 'remedies'>):
         {remedies.length > 1 && <h3>{title}</h3>}
         {alternatives.map(({ note, script }) => (
           <Fragment key={note}>
-            {note && <p>{note}</p>}
+            {note && (
+              <p>
+                <Prose text={note} />
+              </p>
+            )}
             <ScriptWithShellHint script={script} />
           </Fragment>
         ))}

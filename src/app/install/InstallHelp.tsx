@@ -8,6 +8,7 @@ import { startDownload } from '../export/save.ts'
 import { InitiallyCollapsedSection } from '../summary/Summary.tsx'
 import styles from './Install.module.css'
 import { messages } from './messages.ts'
+import { Prose } from '../../ui/Prose.tsx'
 
 // The group "Help" at the end of the Install step.
 
@@ -40,7 +41,9 @@ export function NotesAndDownloads(): React.JSX.Element {
         {hasNotes && (
           <ul>
             {notes.map((note) => (
-              <li key={note}>{note}</li>
+              <li key={note}>
+                <Prose text={note} />
+              </li>
             ))}
           </ul>
         )}

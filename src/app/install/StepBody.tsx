@@ -4,6 +4,7 @@ import { HostChecklist } from './Checklist.tsx'
 import { ScriptBlock } from './ScriptBlock.tsx'
 import styles from './InstallSteps.module.css'
 import { describeNeedForBash } from '../base/export/ShellCommands.tsx'
+import { Prose } from '../../ui/Prose.tsx'
 
 // Displays one step of the installation guide. Long and optional commands are collapsed.
 
@@ -26,7 +27,11 @@ interface StepBodyProps {
 export function StepBody({ step, needsBash }: StepBodyProps): React.JSX.Element {
   const scriptText = joinScriptParts(step.script)
   const lineCount = scriptText.split('\n').length
-  const note = step.note && <p>{step.note}</p>
+  const note = step.note && (
+    <p>
+      <Prose text={step.note} />
+    </p>
+  )
   const commands = scriptText !== '' && (
     <>
       <ScriptBlock script={step.script} />

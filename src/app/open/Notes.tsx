@@ -3,6 +3,7 @@ import { PathCode } from '../../ui/Text.tsx'
 import styles from './Notes.module.css'
 import type { ParsedImport } from '../import/open-release.ts'
 import { groupImportNotes } from './note-groups.ts'
+import { Prose } from '../../ui/Prose.tsx'
 
 /**
  * Lists what an import says about single settings: which were unknown, missing, changed or moved. Only the
@@ -21,7 +22,9 @@ export function ImportNotes({ parsedImport }: { readonly parsedImport: ParsedImp
             {group.notes.map(({ path, message }) => (
               <li key={`${formatPath(path)} ${message}`}>
                 {path.length > 0 && <PathCode path={formatPath(path)} />}
-                <span>{message}</span>
+                <span>
+                  <Prose text={message} />
+                </span>
               </li>
             ))}
           </ul>

@@ -23,6 +23,7 @@ import { useShownMemberState } from '../base/state/shown-cluster.ts'
 import { FleetMemberSelect } from '../base/components/ClusterChoice.tsx'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 import { describeRequiredShell } from '../../core/operate/runbook/markdown.ts'
+import { Prose } from '../../ui/Prose.tsx'
 
 // The Runbook page: the commands to install, back up, upgrade, repair and remove this virtual cluster, with
 // its real names. Each section of the runbook is shown as a chapter.
@@ -195,7 +196,12 @@ interface BlockProps {
 }
 
 function Block({ block, chapterTitle }: BlockProps): React.JSX.Element {
-  if (block.kind === 'text') return <p>{block.text}</p>
+  if (block.kind === 'text')
+    return (
+      <p>
+        <Prose text={block.text} />
+      </p>
+    )
   if (block.kind === 'warning') return <WarningBlock text={block.text} />
   if (block.kind === 'list') return <ListBlock items={block.items} />
   if (block.kind === 'command') return <CommandBlock {...block} />
@@ -207,7 +213,7 @@ function WarningBlock({ text }: { readonly text: string }): React.JSX.Element {
     <p className={styles['warning']}>
       <Icon name="warning" />
       <VisuallyHidden>{t`Warning`}: </VisuallyHidden>
-      {text}
+      <Prose text={text} />
     </p>
   )
 }
@@ -218,7 +224,9 @@ function ListBlock({ items }: { readonly items: readonly string[] }): React.JSX.
       {items.map((item, index) => (
         // Two items may have the same text.
         // oxlint-disable-next-line react/no-array-index-key
-        <li key={index}>{item}</li>
+        <li key={index}>
+          <Prose text={item} />
+        </li>
       ))}
     </ul>
   )

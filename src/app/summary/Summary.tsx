@@ -20,6 +20,7 @@ import styles from './Summary.module.css'
 import { formatTotalFootprint } from './totals.ts'
 import { lacksBackups } from '../../wizard/steps/persistence/backups.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
+import { Prose } from '../../ui/Prose.tsx'
 
 // Displays the summary of a configuration: rows in plain words, each with a link to the control that changes
 // it.
@@ -71,7 +72,11 @@ export function SummaryRowValue({
       ) : (
         text
       )}{' '}
-      {secondaryText && <small>{secondaryText}</small>}
+      {secondaryText && (
+        <small>
+          <Prose text={secondaryText} />
+        </small>
+      )}
     </div>
   )
 }

@@ -32,6 +32,7 @@ import { PasteField } from './PasteField.tsx'
 import { FaultySetting } from './FaultySetting.tsx'
 import { hasOpenValuesFile } from './diagnosis-input.ts'
 import { ShellCommands } from '../base/export/ShellCommands.tsx'
+import { Prose } from '../../ui/Prose.tsx'
 
 // The Troubleshoot page for one possible cause of an error: the setting behind it, a command that confirms
 // it, and the steps that fix it.
@@ -198,7 +199,9 @@ function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemPr
   const canOpenRunbook = runbookChapter !== undefined && !isFileForOtherCluster && hasOpenValuesFile()
   return (
     <li>
-      <div className={styles['step']}>{text}</div>
+      <div className={styles['step']}>
+        <Prose text={text} />
+      </div>
       {changesCluster && <p className={commandStyles['warning']}>{messages.changesCluster()}</p>}
       {canSimulateFailure ? (
         <Button variant="primary" onClick={() => openSimulation(failedNode)}>

@@ -11,6 +11,7 @@ import styles from './Troubleshoot.module.css'
 import { messages } from './messages.ts'
 import { hasOpenValuesFile } from './diagnosis-input.ts'
 import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
+import { Prose } from '../../ui/Prose.tsx'
 
 interface FaultySettingProps {
   readonly setting: SettingAtFault
@@ -54,7 +55,12 @@ export function FaultySetting({ setting, isFileForOtherCluster }: FaultySettingP
       )}
       <PathCode path={path.join('.')} />
       {chartVersionNote !== null && <small> {chartVersionNote}</small>}
-      {hasMatchingFile && findingMessages.map((message) => <p key={message}>{message}</p>)}
+      {hasMatchingFile &&
+        findingMessages.map((message) => (
+          <p key={message}>
+            <Prose text={message} />
+          </p>
+        ))}
     </div>
   )
 }

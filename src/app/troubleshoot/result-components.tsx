@@ -8,6 +8,7 @@ import { Panel } from '../../ui/Panel.tsx'
 import styles from './Troubleshoot.module.css'
 import { returnToInputPage, setEnteredNames, useDiagnosisState } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
+import { Prose } from '../../ui/Prose.tsx'
 
 // Small components that the result pages of Troubleshoot share.
 
@@ -35,7 +36,9 @@ export function ClusterConflictNote({ text }: { readonly text: string | null }):
   return (
     <p className={styles['conflict']}>
       <Icon name="info" size={15} />
-      <span>{text}</span>
+      <span>
+        <Prose text={text} />
+      </span>
     </p>
   )
 }

@@ -10,7 +10,7 @@ import { Fragment, jsx as reactJsx, jsxs as reactJsxs } from 'react/jsx-runtime'
 type Props = Readonly<Record<string, unknown>>
 
 /** Unlike `span`, this tag matches no selector that is meant for another element. */
-const textTag = 'x-text' as React.ElementType
+export const textTag = 'x-text' as 'span'
 
 /** Code, keys and names. */
 const untranslatedTags: ReadonlySet<unknown> = new Set(['bdi', 'code', 'kbd', 'pre', 'samp', 'textarea'])

@@ -14,6 +14,7 @@ import { getWizardState } from '../state/store.ts'
 import { dispatch } from '../state/dispatch.ts'
 import styles from './FindingCard.module.css'
 import { createLazyComponent } from '../loading/lazy-component.tsx'
+import { Prose } from '../../../ui/Prose.tsx'
 
 // Displays a finding (a violated rule) with buttons for its fixes. `FindingMessage` only displays;
 // `FindingCard` also applies the fixes.
@@ -63,7 +64,7 @@ const renderButtons = (actions: readonly FindingAction[], variant: 'plain' | 'qu
       aria-label={shortTitle ? title : undefined}
       onClick={onClick}
     >
-      {shortTitle || title}
+      <Prose text={shortTitle || title} />
     </Button>
   ))
 
@@ -76,13 +77,19 @@ export function FindingMessage(props: FindingMessageProps): React.JSX.Element {
       <div className={styles['words']}>
         <p className={styles['message']}>
           <VisuallyHidden>{severityNames[severity]()}: </VisuallyHidden>
-          {title ?? message} {team !== undefined && <TeamTag team={team} />}
+          <Prose text={title ?? message} /> {team !== undefined && <TeamTag team={team} />}
         </p>
-        {title !== undefined && <p>{message}</p>}
+        {title !== undefined && (
+          <p>
+            <Prose text={message} />
+          </p>
+        )}
         {why && (
           <details className={styles['why']}>
             <summary>{messages.why()}</summary>
-            <p>{why}</p>
+            <p>
+              <Prose text={why} />
+            </p>
             <FactSources sources={docs} />
           </details>
         )}

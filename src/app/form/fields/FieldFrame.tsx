@@ -16,6 +16,7 @@ import styles from './FieldFrame.module.css'
 import { scrollAnchoringHandlers } from '../../base/components/hold-place.ts'
 import { HideLicenceTagsContext, LicenceTag, describeTier } from './LicenceTag.tsx'
 import { type FieldCell, FieldLayoutContext } from './field-layout.ts'
+import { Prose } from '../../../ui/Prose.tsx'
 
 // The frame around every form control: its label, help, licence tag and feedback. The feedback is the
 // control's error, its findings and its requirements for the host cluster.
@@ -235,7 +236,7 @@ function CellContent(props: CellContentProps): React.JSX.Element {
       {licenceTier && <FieldLicenceTag id={ids.licence} tier={licenceTier} />}
       {field.runningValue && <small>{t`was ${field.runningValue}`}</small>}
       <span id={ids.help} hidden={isHelpHidden} className={styles['label']}>
-        {field.help}
+        <Prose text={field.help} />
       </span>
       {hasFocus && renderInHelpLine(cell, field)}
       {feedback}
@@ -252,7 +253,7 @@ function renderInHelpLine(cell: FieldCell, field: FieldFrameProps): React.ReactN
   if (!helpLine) return null
   return createPortal(
     <>
-      {field.help}
+      <Prose text={field.help} />
       <ActionButtons>{field.actionButtons}</ActionButtons>
     </>,
     helpLine,

@@ -6,6 +6,7 @@ import { reportLoadFailure } from '../../base/loading/load-failure.ts'
 import { getWizardState, useWizard, type WizardState } from '../../base/state/store.ts'
 import styles from './FieldFrame.module.css'
 import { runAfterNextFrame } from '../../base/loading/scheduling.ts'
+import { Prose } from '../../../ui/Prose.tsx'
 
 // The note below a setting that is switched on or has a value. It says what the setting needs from the host
 // cluster, and which RBAC permissions it adds. The permissions are found by rendering the chart again with
@@ -54,7 +55,7 @@ export function HostRequirementsNote({
   if (text === '') return null
   return (
     <p id={id} className={styles['consequences']}>
-      {text}
+      <Prose text={text} />
     </p>
   )
 }
