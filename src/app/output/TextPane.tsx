@@ -29,6 +29,12 @@ interface TextAreaProps {
 const BasicCodeEditor = lazy(() => loadEditor(() => import('../../editor/CodePane.tsx')))
 
 /**
+ * Suspends for as long as it is rendered. The plain text thus has one place in the tree before and during the
+ * load, and keeps its focus, scroll position and open folds.
+ */
+const KeepFallback = lazy<() => null>(() => new Promise(() => {}))
+
+/**
  * The editor loads after the rules that check the values. The rules may fail to load, so it waits no longer
  * than this.
  */
@@ -55,7 +61,6 @@ export function TextPane({
     readOnlyView
   )
   const viewUntilEditorLoads = isNarrowScreen() ? viewWithoutEditor : readOnlyView
-  if (!shouldLoadEditor) return <div className={styles['pane']}>{viewUntilEditorLoads}</div>
   return (
     <div className={styles['pane']}>
       <LazyPart
@@ -63,7 +68,7 @@ export function TextPane({
         loadingFallback={viewUntilEditorLoads}
         errorFallback={viewWithoutEditor}
       >
-        <CodeEditor {...paneProps} theme={theme} />
+        {shouldLoadEditor ? <CodeEditor {...paneProps} theme={theme} /> : <KeepFallback />}
       </LazyPart>
     </div>
   )
