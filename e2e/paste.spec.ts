@@ -77,6 +77,33 @@ test('a typo in a list item and an abandoned key are reported at their lines', a
   await expect(page.locator('[data-finding="values-unreadable"]')).toContainText('Line 5')
 })
 
+test('a fragment without indentation gets a choice of places, and one Undo takes it back', async ({
+  wizard,
+  page,
+}) => {
+  await wizard.open('findings')
+  await wizard.whole()
+  await expect(page.getByTestId('code-pane')).toBeVisible()
+  const notice = page.getByTestId('paste-notice')
+  const original = await wizard.values()
+  await paste(page, 'tolerations:\n- key: dns\noperator: Exists\n')
+  await notice.getByRole('button', { name: 'CoreDNS' }).click()
+  await expect(notice).toContainText('at controlPlane.coredns.deployment. It restores the lost indentation')
+  expect(parse(await wizard.values()).controlPlane.coredns.deployment.tolerations).toEqual([
+    { key: 'dns', operator: 'Exists' },
+  ])
+  await notice.getByRole('button', { name: 'Undo' }).click()
+  expect(await wizard.values()).toBe(original)
+
+  await paste(page, 'sync:\n  toHost:\n    ', 'ControlOrMeta+a')
+  await page.keyboard.type('ingr')
+  await expect(page.locator('.suggest-widget.visible')).toBeVisible()
+  await expect(page.getByText('Unfinished line').first()).toBeVisible()
+  await expect(page.locator('[data-finding="value-refused"]')).toHaveCount(0)
+  await page.keyboard.press('Escape')
+  await expect(page.locator('[data-finding="value-refused"]')).toBeVisible()
+})
+
 test('the plain editor of a phone merges too', async ({ wizard, page }) => {
   await page.setViewportSize({ width: 390, height: 800 })
   await page.goto('./#output')

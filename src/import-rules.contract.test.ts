@@ -461,7 +461,7 @@ const entryPoints = new Set([
   'core/cluster/secrets/index.ts',
   'core/checks/language/index.ts',
   'core/checks/text-findings.ts',
-  'core/exchange/values-file/merge-paste.ts',
+  'core/exchange/paste/place-paste.ts',
   'core/exchange/share/index.ts',
   'core/checks/team/index.ts',
   'core/exchange/installers/index.ts',

@@ -13,7 +13,7 @@ import {
   type RenderedConfig,
 } from './chart/render-config.ts'
 import { buildRuleInput, type RuleEnvironment } from './checks/rule-input.ts'
-import { isTextFinding, listTextFindings } from './checks/text-findings.ts'
+import { isTextFinding, listTextFindings, findUnfinishedPaths } from './checks/text-findings.ts'
 import { runRules } from './checks/engine/findings.ts'
 import { rules } from './checks/rules/index.ts'
 import { replaceFindingsWithQuestions } from './checks/engine/questions.ts'
@@ -24,7 +24,7 @@ import { missingNodesRuleId } from './cluster/assumptions/node-plan.ts'
 import { formatMirrorCommands } from './exchange/installers/shared/own-registry.ts'
 import type { TeamPolicy } from './checks/team/team-policy.ts'
 import type { InstallContributions } from './cluster/needs/prerequisites.ts'
-import { isSameJson } from './text/values/tree.ts'
+import { isSameJson, unsetAtPath } from './text/values/tree.ts'
 import { listNewerChartFindings, tolerateUnknownKeys } from './checks/newer-chart.ts'
 
 export { buildExampleConfig } from './checks/engine/example-config.ts'
@@ -236,7 +236,7 @@ export function deriveIncrementally(
   loadedChart: LoadedChart,
   options: DeriveOptions = {},
 ): DerivedView {
-  if (!last || needsFullDerive(last, config, options)) return derive(config, loadedChart, options)
+  if (!last || needsFullDerive(last, config, options)) return deriveWhileTyping(config, loadedChart, options)
   const valuesYaml = buildValuesFileText(config, loadedChart.catalog, last.view.minimalOverrides)
   const hasTextFindings =
     last.view.findings.some(isTextFinding) || checkEditorText(config, valuesYaml, options).length > 0
@@ -253,6 +253,19 @@ export function deriveIncrementally(
   return { ...view, valuesYaml }
 }
 
+/** Until the user pauses, the results are those without the key that is being typed. */
+function deriveWhileTyping(config: Config, loadedChart: LoadedChart, options: DeriveOptions): DerivedView {
+  const view = derive(config, loadedChart, options)
+  const paths = options.isTyping ? findUnfinishedPaths(view.valuesYaml, view.findings) : []
+  if (paths.length === 0) return view
+  const overrides = paths.reduceRight(unsetAtPath, config.overrides)
+  return {
+    ...derive({ ...config, overrides }, loadedChart, options),
+    valuesYaml: view.valuesYaml,
+    isTextUnfinished: true,
+  }
+}
+
 /** If one of these fields changes, everything has to be derived again. */
 const fieldsAffectingResults = [
   'chart',
@@ -266,6 +279,8 @@ const fieldsAffectingResults = [
 
 function needsFullDerive(last: PreviousDerivation, config: Config, options: DeriveOptions): boolean {
   if (fieldsAffectingResults.some((field) => last.config[field] !== config[field])) return true
+  // The last result may lack an unfinished key, which only a text that stays unreadable can ignore.
+  if (last.view.isTextUnfinished && config.invalidText === null) return true
   if (last.config.text === config.text) return false
   // Only the text has changed, but two kinds of comments in the text affect the results.
   // 1. Under a team's policy, a comment can accept a finding.

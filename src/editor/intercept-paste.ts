@@ -1,4 +1,4 @@
-import type { Paste } from '../core/exchange/values-file/merge-paste.ts'
+import type { Paste } from '../core/exchange/paste/place-paste.ts'
 import type { Editor } from './create-editor.ts'
 import { stripBomAndCrlf } from './text.ts'
 
@@ -8,13 +8,15 @@ export type PasteHandler = (paste: Paste) => boolean
 /** Offers each paste to `handlePaste` before Monaco inserts it. */
 export function interceptPaste(editor: Editor, handlePaste: PasteHandler): { readonly dispose: () => void } {
   const trigger = editor.trigger.bind(editor)
-  const offer = (clipboardText: string): boolean => {
+  const offer = (clipboardText: string, isWholeLine: boolean): boolean => {
     const snippet = stripBomAndCrlf(clipboardText)
     const model = editor.getModel()
     const [selection, secondSelection] = editor.getSelections() ?? []
     if (!model || !selection || secondSelection) return false
-    const start = model.getOffsetAt(selection.getStartPosition())
-    const end = model.getOffsetAt(selection.getEndPosition())
+    // Monaco pastes a line that was copied without a selection above the cursor's line.
+    const shift = isWholeLine && selection.isEmpty() ? selection.startColumn - 1 : 0
+    const start = model.getOffsetAt(selection.getStartPosition()) - shift
+    const end = model.getOffsetAt(selection.getEndPosition()) - shift
     if (handlePaste({ text: model.getValue(), start, end, snippet })) return true
     if (!clipboardText.includes('\r\r\n')) return false
     // Monaco would insert a blank line for each extra CR.
@@ -22,15 +24,22 @@ export function interceptPaste(editor: Editor, handlePaste: PasteHandler): { rea
     return true
   }
   const handleEvent = (event: ClipboardEvent): void => {
-    if (!editor.hasTextFocus() || !offer(event.clipboardData?.getData('text/plain') ?? '')) return
+    const read = (type: string): string => event.clipboardData?.getData(type) ?? ''
+    const isWholeLine = read('vscode-editor-data').includes('"isFromEmptySelection":true')
+    if (!editor.hasTextFocus() || !offer(read('text/plain'), isWholeLine)) return
     event.preventDefault()
     event.stopPropagation()
   }
   document.addEventListener('paste', handleEvent, { capture: true })
 
   // Paste in Monaco's context menu fires no event: it reads the clipboard and calls `trigger`.
-  editor.trigger = (source, handlerId, payload?: { readonly text?: string }) => {
-    if (handlerId !== 'paste' || !offer(payload?.text ?? '')) trigger(source, handlerId, payload)
+  editor.trigger = (
+    source,
+    handlerId,
+    payload?: { readonly text?: string; readonly pasteOnNewLine?: boolean },
+  ) => {
+    if (handlerId !== 'paste' || !offer(payload?.text ?? '', payload?.pasteOnNewLine === true))
+      trigger(source, handlerId, payload)
   }
   return {
     dispose: () => {

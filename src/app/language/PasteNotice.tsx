@@ -2,15 +2,16 @@ import { useEffect, useRef } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useWizard } from '../base/state/store.ts'
-import { pasteAsText, tryMergePaste, undoMerge, useLastMerge } from './paste-snippet.ts'
+import { choosePlace, pasteAsText, tryPlacePaste, undoPaste, useLastPaste } from './paste-snippet.ts'
 import styles from './PasteNotice.module.css'
 import { convertToLf } from '../../core/index.ts'
 import { pasteWithRepairedLineEnds } from '../base/text/damaged-line-ends.ts'
+import { Prose } from '../../ui/Prose.tsx'
 
-/** Says what a merged paste has changed, until the next edit. It also merges what is pasted on a phone. */
+/** Says what a paste has done, until the next edit. It also places what is pasted on a phone. */
 export default function PasteNotice(): React.JSX.Element {
-  const lastMerge = useLastMerge()
-  const merge = useWizard(({ config }) => (config === lastMerge?.config ? lastMerge : null))
+  const lastPaste = useLastPaste()
+  const paste = useWizard(({ config }) => (config === lastPaste?.config ? lastPaste : null))
   useEffect(() => {
     document.addEventListener('paste', handlePlainEditorPaste)
     return () => document.removeEventListener('paste', handlePlainEditorPaste)
@@ -18,25 +19,40 @@ export default function PasteNotice(): React.JSX.Element {
   const notice = useRef<HTMLDivElement>(null)
   useEffect(() => {
     // On a small screen, the pane scrolls.
-    if (merge) notice.current?.scrollIntoView({ block: 'nearest' })
-  }, [merge])
-  const takeBack = (action: typeof undoMerge): void => {
-    if (merge) action(merge)
+    if (paste) notice.current?.scrollIntoView({ block: 'nearest' })
+  }, [paste])
+  const takeBack = (action: typeof undoPaste): void => {
+    if (paste) action(paste)
     // The button disappears, and the focus with it.
     document.querySelector<HTMLElement>('[data-values-editor] [aria-label^="values.yaml"]')?.focus()
   }
+  const result = paste?.result
   return (
-    <div ref={notice} className={merge ? styles['notice'] : undefined} data-testid="paste-notice">
+    <div ref={notice} className={paste ? styles['notice'] : undefined} data-testid="paste-notice">
       <div aria-live="polite" className={styles['sentence']}>
-        {merge && (
+        {result && (
           <>
-            <strong>{t`Merged into your file.`}</strong> {merge.sentence}
+            <strong>
+              <Prose text={result.headline} />
+            </strong>{' '}
+            <Prose text={result.sentence} />
+            {result.choices.length > 0 && ` ${t`Move it to:`}`}
           </>
         )}
       </div>
       <div className={styles['buttons']}>
-        {merge?.canUndo && <Button onClick={() => takeBack(undoMerge)}>{t`Undo`}</Button>}
-        {merge && <Button onClick={() => takeBack(pasteAsText)}>{t`Paste as text`}</Button>}
+        {result?.choices.map((choice) => (
+          <Button
+            key={choice.result.headline + choice.name}
+            onClick={() => takeBack((last) => choosePlace(last, choice.result))}
+          >
+            <Prose text={choice.name} />
+          </Button>
+        ))}
+        {paste?.canUndo && <Button onClick={() => takeBack(undoPaste)}>{t`Undo`}</Button>}
+        {result && result.kind !== 'inserted' && (
+          <Button onClick={() => takeBack(pasteAsText)}>{t`Paste as text`}</Button>
+        )}
       </div>
     </div>
   )
@@ -48,6 +64,6 @@ function handlePlainEditorPaste(event: ClipboardEvent): void {
   if (!target.closest('[data-values-editor]') || target.closest('.monaco-editor')) return
   const snippet = convertToLf(event.clipboardData?.getData('text/plain') ?? '')
   const paste = { text: target.value, start: target.selectionStart, end: target.selectionEnd, snippet }
-  if (tryMergePaste(paste)) event.preventDefault()
+  if (tryPlacePaste(paste)) event.preventDefault()
   else pasteWithRepairedLineEnds(event)
 }

@@ -1,49 +1,73 @@
 import { create } from 'zustand'
-import { mergePaste, type Paste } from '../../core/exchange/values-file/merge-paste.ts'
-import { buildTypedTextPatch, type Config } from '../../core/index.ts'
+import {
+  insertAsText,
+  type Paste,
+  type PlacedPaste,
+  placePaste,
+} from '../../core/exchange/paste/place-paste.ts'
+import { buildTypedTextPatch, type Config, type ConfigPatch } from '../../core/index.ts'
 import { restoreFileFormat, stripBomAndCrlf } from '../../editor/text.ts'
+import { buildEditorChangePatch } from '../../wizard/steps/start/open-file.ts'
 import { dispatch, undo } from '../base/state/dispatch.ts'
-import { applyEditorTextToConfig, getEditorText, startUndoStep } from '../base/state/edit-values.ts'
+import {
+  applyEditorTextToConfig,
+  getEditorText,
+  getTextBeforeLastEdit,
+  startUndoStep,
+} from '../base/state/edit-values.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { describeMerge } from './describe-merge.ts'
 
-interface LastMerge {
+interface LastPaste {
   readonly paste: Paste
-  readonly sentence: string
-  /** The config after the merge. With any other one, Undo would take back something else. */
+  readonly result: PlacedPaste
+  /** The config after the paste. With any other one, Undo would take back something else. */
   readonly config: Config
   readonly canUndo: boolean
 }
 
-export const useLastMerge = create<LastMerge | null>()(() => null)
+export const useLastPaste = create<LastPaste | null>()(() => null)
 
 /** Returns false if the editor is to insert the snippet itself. */
-export function tryMergePaste(paste: Paste): boolean {
-  const merged = mergePaste(paste, getWizardState().catalog.defaults)
-  if (!merged) return false
+export function tryPlacePaste(paste: Paste): boolean {
   applyEditorTextToConfig()
-  const oldConfig = getWizardState().config
-  if (merged.text !== paste.text) replaceText(merged.text)
-  const { config } = getWizardState()
-  useLastMerge.setState({ paste, sentence: describeMerge(merged), config, canUndo: config !== oldConfig })
-  return true
+  startUndoStep()
+  const previousText = stripBomAndCrlf(getTextBeforeLastEdit())
+  const result = placePaste({ ...paste, previousText }, getWizardState().catalog)
+  if (result) showResult(paste, result)
+  return result !== null
 }
 
-export function undoMerge({ canUndo }: LastMerge): void {
-  useLastMerge.setState(null)
+export function undoPaste({ canUndo }: LastPaste): void {
+  useLastPaste.setState(null)
   if (canUndo) undo()
 }
 
-export function pasteAsText(merge: LastMerge): void {
-  const { text, start, end, snippet } = merge.paste
-  undoMerge(merge)
-  replaceText(text.slice(0, start) + stripBomAndCrlf(snippet) + text.slice(end))
+export function pasteAsText(last: LastPaste): void {
+  undoPaste(last)
+  replaceText(last.paste, insertAsText(last.paste))
 }
 
-/** Unlike typing, this marks the changed lines, and never counts as opening another file. */
-function replaceText(text: string): void {
-  const { config, view } = getWizardState()
-  const patch = buildTypedTextPatch(config, restoreFileFormat(text, getEditorText()), view.valuesYaml)
-  dispatch({ type: 'edit-without-follow-ups', patch })
-  startUndoStep()
+export function choosePlace(last: LastPaste, result: PlacedPaste): void {
+  undoPaste(last)
+  showResult(last.paste, result)
+}
+
+function showResult(paste: Paste, result: PlacedPaste): void {
+  const canUndo = result.text !== paste.text
+  const showNotice = (): void =>
+    useLastPaste.setState({ paste, result, config: getWizardState().config, canUndo })
+  if (canUndo) replaceText(paste, result.text, showNotice)
+  else showNotice()
+}
+
+/**
+ * Unlike typing, this marks the changed lines. Only a paste over the whole file counts as opening another
+ * one.
+ */
+function replaceText(paste: Paste, text: string, onDone?: () => void): void {
+  const isWholeFile = insertAsText({ ...paste, snippet: '' }).trim() === ''
+  const buildPatch = isWholeFile ? buildEditorChangePatch : buildTypedTextPatch
+  const patch = (config: Config): ConfigPatch =>
+    buildPatch(config, restoreFileFormat(text, getEditorText()), getWizardState().view.valuesYaml)
+  dispatch({ type: 'edit-without-follow-ups', patch }, onDone && { onDone })
 }

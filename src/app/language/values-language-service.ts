@@ -10,7 +10,7 @@ import { getWizardState } from '../base/state/store.ts'
 import { dispatch } from '../base/state/dispatch.ts'
 import { queryEditorWorker } from './query-editor-worker.ts'
 import { rankFixCandidates } from './merge-problems.ts'
-import { tryMergePaste } from './paste-snippet.ts'
+import { tryPlacePaste } from './paste-snippet.ts'
 import { findTextProblems, getShownEditorText } from './text-problems.ts'
 
 // Provides the values editor with completions, hover help and quick fixes. A quick fix repairs either a
@@ -46,7 +46,7 @@ export function createValuesLanguageService(previewFix: FixPreviewer): LanguageS
       const hasManifests = !resolveDeploymentMode(getWizardState().config)
       return hasManifests ? { title: t`Show in the manifests`, run: () => revealInManifests(path) } : null
     },
-    paste: tryMergePaste,
+    paste: tryPlacePaste,
     fixes: async (text, lines, signal) => {
       const allProblems = (await findTextProblems(text, getWizardState().catalog, signal)) ?? []
       const problems = allProblems.filter(({ range }) => overlapsLines(range, lines))

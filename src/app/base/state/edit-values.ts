@@ -19,6 +19,11 @@ const undoStep = { number: 0, lastKeystrokeMs: 0, isClosed: false }
 /** The editor's text if it is not applied to the config yet; otherwise null. */
 let pendingText: string | null = null
 
+let textBeforeLastEdit = ''
+
+/** The undo history cannot tell this, because one step may have many edits. */
+export const getTextBeforeLastEdit = (): string => textBeforeLastEdit
+
 /** The result of parsing `text`: the patch that gives `config` the values in that text. */
 interface CachedPatch {
   readonly text: string
@@ -42,6 +47,7 @@ export function handleEditorTextChange(text: string): void {
   const { config, view } = getWizardState()
   if (config.invalidText === null || view.isTextUnfinished) holdBackSyntaxError()
   const isAlreadyScheduled = pendingText !== null
+  textBeforeLastEdit = getEditorText()
   pendingText = text
   if (text.length < minLongTextLength) {
     applyEditorTextToConfig()

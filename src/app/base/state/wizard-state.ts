@@ -106,7 +106,8 @@ export const buildPageEnvironment = (): DeriveOptions => ({
 export function setTyping(isTypingNow: boolean): void {
   if (isTyping === isTypingNow) return
   isTyping = isTypingNow
-  if (wizardStore.getState()?.config.invalidText) recomputeOutputs()
+  const state = wizardStore.getState()
+  if (state?.config.invalidText || state?.view.isTextUnfinished) recomputeOutputs()
 }
 
 /** Sets a team's rules and its handling of accepted findings, and derives the view again. */

@@ -24,10 +24,13 @@ export interface Lifetime {
  * Loads every setting and section of all chart versions with its lifetime. In the paths, `[]` stands for a
  * list item and `*` for a key that the user chooses.
  */
-export async function loadSettingLifetimes(): Promise<
-  readonly (readonly [path: string, lifetime: Lifetime])[]
-> {
-  const { default: storedSettings } = await import('./lifetimes.json')
+export async function loadSettingLifetimes(): Promise<ReturnType<typeof parseSettingLifetimes>> {
+  return parseSettingLifetimes((await import('./lifetimes.json')).default)
+}
+
+export function parseSettingLifetimes(
+  storedSettings: Readonly<Record<string, readonly string[]>>,
+): readonly (readonly [path: string, lifetime: Lifetime])[] {
   const minorsByPath: Readonly<Record<string, readonly string[]>> = {
     ...undocumentedSettings,
     ...storedSettings,

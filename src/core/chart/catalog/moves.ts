@@ -13,6 +13,11 @@ import { findSettingInOtherVersions, getBuiltInChartMinor } from './other-versio
 interface SuggestedMove extends SettingMove {
   /** Whether the move loses a value, because the new chart has no place for it. */
   readonly isLossy?: boolean
+  /**
+   * Set if the chart has not renamed the key, and only has one of the same name. That is `certain` to be
+   * meant if a single level is missing.
+   */
+  readonly sameName?: 'certain' | 'possible'
 }
 
 /** What the migration from an older chart does within one rejected setting. */
@@ -82,11 +87,19 @@ function suggestMoveToSubsection(
   const correctPath = findKeyInSubsections(catalog, path)
   if (!correctPath || changesComponent(path, correctPath)) return null
 
+  const isOneLevelDown = correctPath.length === path.length + 1
+  // Before 0.20, the synced resources were directly below `sync`, in lower case.
+  const isRenamed =
+    isOneLevelDown &&
+    /^sync\.[a-z]+$/.test(path.join('.')) &&
+    !findSettingInOtherVersions('0.20', correctPath)
   const removal = { op: 'unset', path } as const
   const isCorrectPathUnset = getAtPath(overrides, correctPath) === undefined
   return {
     oldPath: path,
     newPaths: [correctPath],
+    ...(!isRenamed && { sameName: isOneLevelDown ? 'certain' : 'possible' }),
+    isLossy: !isCorrectPathUnset && !isSameJson(getAtPath(overrides, correctPath), value),
     edits: isCorrectPathUnset ? [removal, { op: 'set', path: correctPath, value }] : [removal],
   }
 }

@@ -274,3 +274,14 @@ test('the same fault in two components names each of them', async () => {
   ])
   expect(await tolerationLeads({ backingStore })).toEqual(['Kubernetes rejects this toleration'])
 })
+
+test('a misspelt required field is the only error, and its fix renames it', async () => {
+  const topologySpreadConstraints = [{ maxSkew: 1, topologyKey: 'zone', whenUnsatisfiabel: 'DoNotSchedule' }]
+  const overrides = { controlPlane: { statefulSet: { scheduling: { topologySpreadConstraints } } } }
+  const chart = await loadChartOfMinor(defaultConfig.chart)
+  const findings = chart ? derive({ ...defaultConfig, overrides }, chart, { isInWebPage: true }).findings : []
+  const errors = findings.filter(({ severity }) => severity === 'error')
+  expect(errors.map(({ paths, fix }) => [paths[0]?.at(-1), fix?.title])).toEqual([
+    ['whenUnsatisfiabel', 'Rename to whenUnsatisfiable'],
+  ])
+})

@@ -37,6 +37,7 @@ const builtInRulesById: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => 
 const dropSteps = [
   dropExplainedChartSchemaErrors,
   dropFindingsWithinUnknownKeys,
+  dropConsequencesOfTypos,
   dropFindingsHiddenAtSameSetting,
   dropExplainedStartupErrors,
   dropExplainedRenderedObjectErrors,
@@ -95,6 +96,21 @@ function reportsUnknownKey(finding: Finding): boolean {
   if (finding.rule === unknownKeyRuleId) return true
   // A rule that hides the general rule for unknown keys reports such a key in its own words.
   return listRuleIdsHiddenAtSameSetting(finding).includes(unknownKeyRuleId)
+}
+
+/** To other rules, a misspelt Kubernetes field is missing. Their fixes would add it, and leave the typo. */
+function dropConsequencesOfTypos(findings: Findings): Findings {
+  const explainedPaths = new Set(
+    findings.flatMap(({ rule, severity, fix }) => {
+      const [removal, addition] = fix?.patch.edits ?? []
+      const isTypo = rule === kubernetesSchemaRuleId && severity === 'error' && removal?.op === 'unset'
+      return isTypo && addition ? [addition.path, addition.path.slice(0, -1)].map(formatPath) : []
+    }),
+  )
+  if (explainedPaths.size === 0) return findings
+  return findings.filter(
+    (finding) => finding.teamName !== undefined || !explainedPaths.has(formatFirstPath(finding)),
+  )
 }
 
 /** Drops the findings that another rule hides at the same setting. */

@@ -12,7 +12,7 @@ import {
   type KubernetesValueKind,
   removeListOrMapMark,
   resolveReferenceToTypeText,
-} from './kubernetes-type-lookup.ts'
+} from '../../chart/facts/kubernetes-type-lookup.ts'
 
 // Checks a setting that the chart passes on to Kubernetes, such as `tolerations`, against its Kubernetes
 // type. It finds unknown and missing fields, wrong types and invalid enum values.
@@ -117,9 +117,12 @@ function checkItems(type: KubernetesType, listOrMap: readonly Json[] | JsonObjec
 
 function checkStruct(type: KubernetesType, struct: JsonObject, visit: Visit): void {
   const typeTextsByField = type.structFields ?? {}
+  const fieldNames = Object.keys(typeTextsByField)
+  const isMisspelt = (fieldName: string): boolean =>
+    Object.keys(struct).some((key) => findSimilarName(key, fieldNames) === fieldName && key !== fieldName)
   for (const [fieldName, fieldTypeText] of Object.entries(typeTextsByField)) {
     const isMissing = !Object.hasOwn(struct, fieldName) || struct[fieldName] === null
-    if (isMissing && parseKubernetesType(fieldTypeText).isRequiredField) {
+    if (isMissing && parseKubernetesType(fieldTypeText).isRequiredField && !isMisspelt(fieldName)) {
       const message = t`${visit.structName} needs "${fieldName}".`
       addProblem(visit, { kind: 'missing-field', path: visit.path, message, suggestion: null })
     }
@@ -127,7 +130,7 @@ function checkStruct(type: KubernetesType, struct: JsonObject, visit: Visit): vo
   for (const [fieldName, fieldValue] of Object.entries(struct)) {
     const fieldTypeText = getFieldTypeText(type, fieldName)
     if (fieldTypeText === undefined) {
-      addProblem(visit, buildUnknownFieldProblem(fieldName, Object.keys(typeTextsByField), visit))
+      addProblem(visit, buildUnknownFieldProblem(fieldName, fieldNames, visit))
     } else {
       checkValue(fieldTypeText, fieldValue, enterChild(visit, fieldName))
     }

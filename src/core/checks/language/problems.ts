@@ -27,6 +27,7 @@ import {
 import { findKubernetesTypeProblems } from './rejected-values.ts'
 import type { EditorChartData } from './typed-setting.ts'
 import { getUnderlineRange, locateSettingInText, getYamlNodeRange } from './text-place.ts'
+import { buildValuesShape } from '../../chart/catalog/values-shape.ts'
 
 // Finds the problems that an editor underlines in a values file, each with its range and, if possible, a
 // quick fix.
@@ -57,7 +58,7 @@ export interface TextProblem {
  * keys. Damage from copying and pasting comes first, and the rest is sorted by position.
  */
 export function findValuesTextProblems(text: string, chartData: EditorChartData): readonly TextProblem[] {
-  const cleanedPaste = cleanPaste(text, chartData.knownSettings)
+  const cleanedPaste = cleanPaste(text, buildValuesShape(chartData.knownSettings))
   const unrepairableDamage = cleanedPaste.unrepairableDamage
   if (unrepairableDamage) return [buildPasteProblem(text, unrepairableDamage)]
   // In `cleanedPaste.text`, the removed lines are still there as empty lines, so the line numbers fit the

@@ -2,7 +2,7 @@ import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { findChartSetting } from '../../chart/catalog/fields.ts'
 import { type PathTreeNode, findChildForSegment } from '../../text/values/pattern-tree.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { kubernetesTypesBySettingTree } from './kubernetes-type-lookup.ts'
+import { kubernetesTypesBySettingTree } from '../../chart/facts/kubernetes-type-lookup.ts'
 import { checkAgainstKubernetesType, type KubernetesProblem } from './kubernetes.ts'
 
 // The chart copies some settings, such as `tolerations`, into Kubernetes objects. This file finds those

@@ -18,7 +18,7 @@ import {
   removeListOrMapMark,
   resolveReferenceToTypeText,
   getChildTypeText,
-} from './kubernetes-type-lookup.ts'
+} from '../../chart/facts/kubernetes-type-lookup.ts'
 
 // Looks up the type, keys and values of a setting for an editor. There are two sources:
 // - The chart's schema describes every setting.

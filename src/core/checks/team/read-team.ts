@@ -1,6 +1,5 @@
 import { t } from '../../../i18n/index.ts'
 import { findSimilarName } from '../../chart/catalog/fields.ts'
-import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { SchemaValidator } from '../../chart/catalog/schema-validator.ts'
 import { type HelmRejection } from '../../chart/catalog/validate.ts'
 import { GoRegex } from '../../text/go/regex/regex.ts'
@@ -39,13 +38,9 @@ export type ReadTeamResult =
 /** Created on first use. */
 let validator: SchemaValidator | null = null
 
-const noKnownSettings: KnownSettingsTree = { data: null, children: new Map() }
-
 /** Reads the file and checks it against its published schema. An empty file is valid. */
 export function readTeamFile(fileText: string): ReadTeamResult {
-  // `cleanPaste` repairs a text that was damaged by copying. It can restore the indentation of known chart
-  // settings, but this file has no such settings.
-  const { text, unrepairableDamage } = cleanPaste(fileText, noKnownSettings)
+  const { text, unrepairableDamage } = cleanPaste(fileText)
   if (unrepairableDamage) return { ok: false, problems: [{ ...unrepairableDamage, column: 1 }] }
 
   const parsed = parseYaml(text)

@@ -23,6 +23,7 @@ import { explainUnrecognisedText } from './notes/unrecognised.ts'
 import { detectValuesFormat } from './versions/values-format.ts'
 import { type SubchartValues, findVclusterSubchartValues } from './subchart-values.ts'
 import { isNewerThanRules, resolveVersion } from '../../chart/releases/resolve-version.ts'
+import { buildValuesShape } from '../../chart/catalog/values-shape.ts'
 
 // The main function of the import. It works in three steps:
 // 1. Repair the pasted text, and find a release in it.
@@ -37,7 +38,7 @@ interface RecognisedText {
 }
 
 const cleanPasteCached = memoizeRecent((text: string, knownSettings: KnownSettingsTree) =>
-  cleanPaste(text, knownSettings),
+  cleanPaste(text, buildValuesShape(knownSettings)),
 )
 const repairForHelmCached = memoizeRecent((text: string) => repairYamlForHelm(text))
 
@@ -90,7 +91,7 @@ async function importRelease(
 
 /** Removes the traces of copy and paste from a text, such as prompts, line numbers and curly quotes. */
 export async function cleanPastedText(text: string): Promise<CleanedPaste> {
-  return cleanPaste(text, await loadKnownSettingsTree())
+  return cleanPasteCached(text, await loadKnownSettingsTree())
 }
 
 /**

@@ -1,10 +1,11 @@
 import { asMap, type Path } from '../json.ts'
-import { findRepeatedKeys, type YamlChild, type YamlNode } from '../values/syntax/nodes.ts'
+import { findRepeatedKeys, findSourceLine, type YamlChild, type YamlNode } from '../values/syntax/nodes.ts'
 import { parseValuesDocumentCached, type ValuesDocument } from '../values/read-document.ts'
+import type { TextReplacement } from '../values/patch/edit-children.ts'
 import { assembleFileText, spliceDocument } from '../values/patch/splice-document.ts'
 import { getAtPath, setAtPath } from '../values/tree.ts'
 import { finishMerge, listEntries, listEntryEdits } from './merge-text.ts'
-import { joinValues } from './merge-values.ts'
+import { joinValues, listMergeChanges } from './merge-values.ts'
 
 // Merges each repetition of a key into its first occurrence. The repetitions first get keys of their own,
 // so that the parser returns the values of all occurrences, with their aliases resolved.
@@ -19,12 +20,25 @@ interface Repetition {
   readonly child: YamlChild
 }
 
+export interface RepairedKeys {
+  readonly text: string
+  readonly hasAddedDashes: boolean
+  readonly hasMergedKeys: boolean
+  /** The settings whose earlier value is lost. */
+  readonly replacedPaths: readonly Path[]
+}
+
 /** Returns null if the text is unreadable, repeats no key in its first document, or repeats too many. */
-export function mergeRepeatedKeys(text: string): string | null {
+export function mergeRepeatedKeys(writtenText: string): RepairedKeys | null {
+  const text = addMissingDashes(writtenText)
+  const hasAddedDashes = text !== writtenText
   const original = parseValuesDocumentCached(text)
   if (!original?.root || text.includes(temporaryKeyPrefix)) return null
   const repeatedKeys = findRepeatedKeys(original.root)
-  if (repeatedKeys.length === 0 || repeatedKeys.length * text.length > maxParsedCharacters) return null
+  const replacedPaths: Path[] = []
+  if (repeatedKeys.length === 0)
+    return hasAddedDashes ? { text, hasAddedDashes, hasMergedKeys: false, replacedPaths } : null
+  if (repeatedKeys.length * text.length > maxParsedCharacters) return null
   const renamings = repeatedKeys.map(({ path, laterKeyNode: { start, end } }, index) => ({
     start,
     end,
@@ -38,11 +52,41 @@ export function mergeRepeatedKeys(text: string): string | null {
   // An alias of a block with a repetition may become a copy, which then needs a round of its own.
   for (let round = 0; document?.root && round <= 2 * repeatedKeys.length; round++) {
     const repetition = findInnermostRepetition(document.root, [])
-    if (!repetition) return assembleFileText(original, document.source)
+    if (!repetition)
+      return {
+        text: assembleFileText(original, document.source),
+        hasAddedDashes,
+        hasMergedKeys: true,
+        replacedPaths,
+      }
     const key = realKeys.get(repetition.child.key) ?? ''
-    document = parseValuesDocumentCached(mergeRepetition(document, repetition, key))
+    const merged = mergeRepetition(document, repetition, key)
+    for (const path of merged.replacedPaths)
+      replacedPaths.push(path.map((part) => realKeys.get(part) ?? part))
+    document = parseValuesDocumentCached(merged.text)
   }
   return null
+}
+
+/** Where the first key of a list item repeats, another item begins. Merging would delete the first one. */
+function addMissingDashes(text: string): string {
+  const document = parseValuesDocumentCached(text)
+  if (!document?.root) return text
+  const { source } = document
+  const listEdits = ({ kind, isFlow, children }: YamlNode): readonly TextReplacement[] =>
+    children.flatMap(({ start, value }) => {
+      const isItem = kind === 'list' && !isFlow && value.kind === 'map' && !value.isFlow
+      const [first, ...others] = isItem ? value.children : []
+      const edits = others
+        .filter(({ key }) => key === first?.key)
+        .map((entry) => {
+          const dash = findSourceLine(source, entry.start).start + start - findSourceLine(source, start).start
+          return { start: dash, end: dash + 1, text: '-' }
+        })
+      return [...edits, ...listEdits(value)]
+    })
+  const edits = listEdits(document.root)
+  return edits.length > 0 ? spliceDocument(document, edits) : text
 }
 
 function findInnermostRepetition(parent: YamlNode, parentPath: Path): Repetition | null {
@@ -61,7 +105,7 @@ function mergeRepetition(
   document: ValuesDocument,
   { parent, parentPath, child }: Repetition,
   key: string,
-): string {
+): Pick<RepairedKeys, 'text' | 'replacedPaths'> {
   const map = asMap(getAtPath(document.values, parentPath))
   const { [child.key]: laterValue = null, ...rest } = map
   const mergedMap = { ...rest, [key]: joinValues(getAtPath(map, [key]), laterValue, child.value) }
@@ -73,5 +117,8 @@ function mergeRepetition(
     earlier && later
       ? [...listEntryEdits(earlier, later), { start: later.start, end: later.end, text: '' }]
       : []
-  return finishMerge(document, document, edits, values)
+  const replacedPaths = listMergeChanges(rest, mergedMap)
+    .filter(({ before }) => before !== undefined && before !== null)
+    .map(({ path }) => [...parentPath, ...path])
+  return { text: finishMerge(document, document, edits, values), replacedPaths }
 }

@@ -15,7 +15,7 @@ import { diffValues, getAtPath, isSameJson, type PathChange } from '../values/tr
 const flagNamePattern = /^--?[A-Za-z][^=\s]*/
 
 /** Returns `--v` for `--v=2`, the name of a named item, and an empty string for anything else. */
-export function identifyItem(item: Json | undefined): string {
+function nameItem(item: Json | undefined): string {
   if (typeof item === 'string') return flagNamePattern.exec(item)?.[0] ?? ''
   const name = getAtPath(item, ['name']) ?? getAtPath(item, ['metadata', 'name'])
   if (typeof name !== 'string') return ''
@@ -24,9 +24,12 @@ export function identifyItem(item: Json | undefined): string {
   return typeof mountPath === 'string' ? `${name}:${mountPath}` : name
 }
 
+/** An item without a name is the same only as an equal one. */
+export const identifyItem = (item: Json): string => nameItem(item) || JSON.stringify(item)
+
 export function isJoinableList(value: Json | undefined): value is JsonArray {
   const items = asList(value)
-  return items.length > 0 && items.every((item) => identifyItem(item) !== '')
+  return items.length > 0 && items.every((item) => nameItem(item) !== '')
 }
 
 /** A flag such as `--service-account-issuer` may occur several times. */
@@ -59,7 +62,7 @@ export function joinValues(earlier: Json | undefined, later: Json, laterNode: Ya
 }
 
 /** An item is replaced as a whole: a variable with both `value` and `valueFrom` would be invalid. */
-function joinLists(earlier: JsonArray, later: JsonArray): JsonArray {
+export function joinLists(earlier: JsonArray, later: JsonArray): JsonArray {
   const laterGroups = groupItems(later)
   const seenIds = new Set<string>()
   const updated = earlier.flatMap((item) => {
@@ -78,7 +81,11 @@ export function listMergeChanges(oldValues: JsonObject, newValues: JsonObject): 
   return diffValues(oldValues, newValues).flatMap((change) => {
     const { path, before, after } = change
     const isJoined = isJoinableList(after) && (before === undefined || isJoinableList(before))
-    return isJoined ? listItemChanges(path, asList(before), after) : [change]
+    if (isJoined) return listItemChanges(path, asList(before), after)
+    const oldItems = asList(before)
+    const addedItems = asList(after).slice(oldItems.length)
+    const isExtended = addedItems.length > 0 && isSameJson(before, asList(after).slice(0, oldItems.length))
+    return isExtended ? addedItems.map((item) => ({ path, before: undefined, after: item })) : [change]
   })
 }
 

@@ -6,8 +6,9 @@ import { loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { readValues } from '../values/yaml.ts'
 import { type CleanedPaste, cleanPaste } from './clean-paste.ts'
 import { splitLinesWithoutPasteMarks } from './clean-output.ts'
+import { buildValuesShape } from '../../chart/catalog/values-shape.ts'
 
-const tree = await loadKnownSettingsTree()
+const tree = buildValuesShape(await loadKnownSettingsTree())
 const plain = 'telemetry:\n  enabled: false'
 const values = { telemetry: { enabled: false } }
 const eachLine = (change: (line: string, index: number) => string): string =>
@@ -60,6 +61,13 @@ test('restores the indentation of scheduling rules, whose structure is that of K
             - labelSelector:
                 matchLabels:
                   app: vcluster
+                matchExpressions:
+                  - key: app
+                    operator: In
+                    values:
+                      - a
+                  - key: release
+                    operator: Exists
               topologyKey: kubernetes.io/hostname
       tolerations:
         - key: dedicated
@@ -91,7 +99,7 @@ test.each<[string, string, number, RegExp]>([
   ['a rest of a merge', `a: 1\n>>>>>>> main`, 2, /merge conflict/],
   ['a part of a diff', '@@ -5 +5 @@\n+    replicas: 3\n@@ -9 +9 @@\n+sync: {}', 1, /whole file/],
   ['a program', '// a\nimport * as k8s from "@pulumi/kubernetes";\nnew k8s.X({});', 2, /TypeScript/],
-  ['lost structure', 'controlPlane:\nstatefulSet:\nenv:\n- name: a\nimage: b', 1, /Copy it again/],
+  ['lost structure', 'deploy:\nkubeProxy:\nconfig:\na:\nb: 1\nc: 2', 1, /Copy it again/],
 ])('asks about %s', (_, text, line, message) => {
   const { unrepairableDamage, text: kept } = cleanPaste(text, tree)
   expect(unrepairableDamage).toMatchObject({ line, message: expect.stringMatching(message) })

@@ -1,4 +1,3 @@
-import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { inputLimits } from '../values/limits.ts'
 import { extractFileFromDiff } from './diff.ts'
 import { removeInvisibleCharacters, replaceCurlyQuotesAndDashes, replaceSpecialSpaces } from './characters.ts'
@@ -9,29 +8,35 @@ import { detectProgramSource } from './program.ts'
 import { removeMailQuoting } from './quoted-mail.ts'
 import { restoreIndentation } from './indent.ts'
 import { type PasteProblem, isBlankLine, type PasteRepair } from './paste-repair.ts'
+import type { Shape } from './shape.ts'
 import { removeColourCodes, removeTerminalCommands, removePagerLines } from './terminal.ts'
 
 // Repairs a YAML text that was damaged by copy and paste. It runs a list of repairs, each of which handles
 // one kind of damage and describes it for the user.
+
+/** `marks` are what a terminal, a mail, an editor or a diff puts around the lines. */
+export type DamageKind = 'marks' | 'characters' | 'spaces' | 'fence' | 'indentation'
+
+type Repairs = readonly (readonly [DamageKind, PasteRepair])[]
 
 /**
  * The repairs work from the outside in, because a mail may quote a terminal that shows a diff.
  * `findMergeConflict` and `detectProgramSource` change nothing: they report damage that only the user can
  * repair.
  */
-const repairsInOrder: readonly PasteRepair[] = [
-  removeColourCodes,
-  findMergeConflict,
-  removeInvisibleCharacters,
-  replaceSpecialSpaces,
-  removeCodeFence,
-  removeMailQuoting,
-  removeTerminalCommands,
-  removePagerLines,
-  removeLineNumbers,
-  extractFileFromDiff,
-  replaceCurlyQuotesAndDashes,
-  detectProgramSource,
+const repairsInOrder: Repairs = [
+  ['marks', removeColourCodes],
+  ['marks', findMergeConflict],
+  ['characters', removeInvisibleCharacters],
+  ['spaces', replaceSpecialSpaces],
+  ['fence', removeCodeFence],
+  ['marks', removeMailQuoting],
+  ['marks', removeTerminalCommands],
+  ['marks', removePagerLines],
+  ['marks', removeLineNumbers],
+  ['marks', extractFileFromDiff],
+  ['characters', replaceCurlyQuotesAndDashes],
+  ['marks', detectProgramSource],
 ]
 
 /** The repairs are repeated, because a quoted mail may contain another one. */
@@ -50,6 +55,7 @@ export interface CleanedPaste {
   readonly textWithoutRemovedLines: string
   /** What was removed, replaced or restored; empty for a clean text. */
   readonly repairedDamage: readonly PasteProblem[]
+  readonly damageKinds?: readonly DamageKind[]
   /**
    * Damage that only the user can repair, such as a merge conflict. If there is any, the text is unchanged.
    */
@@ -59,19 +65,19 @@ export interface CleanedPaste {
 /**
  * Removes what terminals, diffs, mails, editors and web pages add to a copied text, and restores lost
  * indentation.
- * @param knownSettings the chart's settings, whose nesting shows how the lines were indented
+ * @param shape shows how the lines were indented; without it, the indentation stays as it is
  */
-export function cleanPaste(text: string, knownSettings: KnownSettingsTree): CleanedPaste {
+export function cleanPaste(text: string, shape?: Shape): CleanedPaste {
   // The YAML reader will reject a text of this length anyway.
   if (text.length > inputLimits.textCharacters) return keepUnchanged(text, null)
   // Helm accepts a byte order mark at the start, so it does not count as damage.
   const originalLines = text.replace(byteOrderMarkPattern, '').split(lineBreakPattern)
   const result = repairInRounds(originalLines, [
     ...repairsInOrder,
-    (lines) => restoreIndentation(lines, knownSettings),
+    ['indentation', (lines) => (shape ? restoreIndentation(lines, shape) : null)],
   ])
   if ('unrepairableDamage' in result) return keepUnchanged(text, result.unrepairableDamage)
-  const { lines: repairedLines, repairedDamage } = result
+  const { lines: repairedLines, repairedDamage, damageKinds } = result
   if (repairedDamage.length === 0) return keepUnchanged(text, null)
   const lineBreak = lineBreakPattern.exec(text)?.[0] ?? '\n'
   const remainingLines = repairedLines.filter((line, index) => {
@@ -82,6 +88,7 @@ export function cleanPaste(text: string, knownSettings: KnownSettingsTree): Clea
     text: repairedLines.join(lineBreak),
     textWithoutRemovedLines: remainingLines.join(lineBreak),
     repairedDamage,
+    damageKinds,
     unrepairableDamage: null,
   }
 }
@@ -91,26 +98,32 @@ function keepUnchanged(text: string, unrepairableDamage: PasteProblem | null): C
 }
 
 type RoundsResult =
-  | { readonly lines: readonly string[]; readonly repairedDamage: readonly PasteProblem[] }
+  | {
+      readonly lines: readonly string[]
+      readonly repairedDamage: readonly PasteProblem[]
+      readonly damageKinds: readonly DamageKind[]
+    }
   | { readonly unrepairableDamage: PasteProblem }
 
 /**
  * Runs all repairs again until a round finds nothing. Stops at the first damage that only the user can
  * repair.
  */
-function repairInRounds(originalLines: readonly string[], repairs: readonly PasteRepair[]): RoundsResult {
+function repairInRounds(originalLines: readonly string[], repairs: Repairs): RoundsResult {
   let lines = originalLines
   const repairedDamage: PasteProblem[] = []
+  const damageKinds: DamageKind[] = []
   for (let round = 0; round < maxRounds; round++) {
     const damageCountBefore = repairedDamage.length
-    for (const repair of repairs) {
+    for (const [kind, repair] of repairs) {
       const result = repair(lines)
       if (!result) continue
       if ('problemForUser' in result) return { unrepairableDamage: result.problemForUser }
       lines = result.lines
       repairedDamage.push(result.repairedProblem)
+      damageKinds.push(kind)
     }
     if (repairedDamage.length === damageCountBefore) break
   }
-  return { lines, repairedDamage }
+  return { lines, repairedDamage, damageKinds }
 }

@@ -1,208 +1,233 @@
-import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
-import { findChildForSegment } from '../values/pattern-tree.ts'
-import { kubernetesSchedulingShape } from './kubernetes-shape.ts'
-import { isBlankLine } from './paste-repair.ts'
+import type { Path } from '../json.ts'
+import { inputLimits } from '../values/limits.ts'
+import { scanLineKey, scanLineValue } from '../values/syntax/scan-line.ts'
+import { anyShape, canHold, isCollectionShape, type Shape } from './shape.ts'
 
-// Indents a values file in which every line is at the left margin, by looking up in the tree of the chart's
-// settings where each key belongs. In that tree, the child `*` stands for any key, and `[]` for a list item.
+// Indents a text in which every line is at the left margin. A line often fits several of the blocks above it,
+// and only later lines tell which one is right. So this is a beam search: it follows the most likely readings
+// side by side, and takes the one with the lowest cost.
 
-/** A line of the form `key: value`. */
-interface Entry {
+/** A line with a dash, a key or both. */
+interface FlatLine {
+  readonly index: number
+  /** The width of `- `, or 0. */
+  readonly dashWidth: number
+  readonly key: string | undefined
+  readonly value: string
+  /** Nothing tells where a value of several lines ends, or how its own lines were indented. */
+  readonly isValueContinued: boolean
+}
+
+/** A map or list to which later lines may belong. Readings share these, so adding a line makes a copy. */
+interface Level {
+  readonly shape: Shape
+  readonly parent: Level | null
+  readonly path: Path
+  readonly column: number
+  readonly content: 'empty' | 'map' | 'list'
+  readonly keys: KeyChain | null
+}
+
+interface KeyChain {
   readonly key: string
-  /** False if nothing but a comment follows the colon. */
-  readonly hasValue: boolean
+  readonly previous: KeyChain | null
 }
 
-/**
- * A map or list to which later lines may still belong. After the lines `sync:` and `toHost:`, three levels
- * are open: the top level, `sync` and `toHost`. The index of a level in that stack is its depth.
- */
-interface OpenLevel {
-  readonly setting: KnownSettingsTree
-  readonly usedKeys: Set<string>
-  isList: boolean
+/** One way to read the text up to a line. */
+interface Reading {
+  readonly previous: Reading | null
+  readonly line: FlatLine
+  /** The level to which the line belongs. */
+  readonly owner: Level
+  readonly deepest: Level
+  readonly cost: number
+  /** Another reading that leads to the same levels at nearly the same cost. */
+  readonly rival?: Reading
 }
 
-interface LevelWithDepth extends OpenLevel {
-  readonly depth: number
+/** A line that has two readings. In the paths, `[]` stands for a list item. */
+export interface AmbiguousLine {
+  /** From 1. */
+  readonly line: number
+  readonly key: string
+  readonly path: Path
+  readonly otherPath: Path
 }
 
-const indentStep = '  '
-/**
- * Stands for a "schemaless" value: one whose keys the chart does not describe, such as a Kubernetes object.
- * It is a node of the tree without children, and without the `data` about chart versions that real settings
- * have.
- */
-const schemalessSetting: KnownSettingsTree = { data: null, children: new Map() }
+export type IndentedLines =
+  | {
+      readonly ok: true
+      readonly lines: readonly string[]
+      readonly ambiguousLines: readonly AmbiguousLine[]
+      /** Some ambiguous line is in a block whose structure is unknown. */
+      readonly isGuess: boolean
+      /** The number of lines that do not fit their block, or that leave the block above them empty. */
+      readonly forcedLineCount: number
+    }
+  | { readonly ok: false; readonly line: number }
 
-/** Matches `key: value`, with a plain, double-quoted or single-quoted key. */
-const entryPattern =
-  /^(?:(?<plainKey>[\w./-]+)|"(?<doubleQuotedKey>[^"]+)"|'(?<singleQuotedKey>[^']+)')\s*:(?:\s+(?<value>.*))?$/
-/** Splits `- name: a` into the dash and the content. The dash is optional. */
-const dashAndContentPattern = /^(?<dash>- +)?(?<content>.*)$/
-const indentedContentPattern = /^\s+[^\s#]/
-const commentOrDocumentMarkerPattern = /^(?:#|---)/
+/** A key that the chart or Kubernetes defines costs nothing. */
+const costs = { freeKey: 1, unusual: 2, repeatedSection: 3, emptyBlock: 5, misfit: 8 }
+const maxRivalExtraCost = 1
+const beamWidth = 12
+/** The work for a line grows with the number of open levels. Real files have up to 16. */
+const maxDepth = 24
+const indentStep = 2
 
-/** Checks whether no line is indented, although some key can only be a child of the key before it. */
-export function hasLostAllIndentation(lines: readonly string[], tree: KnownSettingsTree): boolean {
-  if (lines.some((line) => indentedContentPattern.test(line))) return false
-  const entries = lines.filter((line) => !isBlankLine(line) && !line.startsWith('#')).map(parseEntry)
-  return entries.some((entry, index) => {
-    const nextEntry = entries[index + 1]
-    if (!entry || entry.hasValue || !nextEntry) return false
-    const isChildOfEntry = tree.children.get(entry.key)?.children.has(nextEntry.key) === true
-    const isTopLevelSetting = tree.children.has(nextEntry.key)
-    return isChildOfEntry && !isTopLevelSetting
+const contentPattern = /^(?!---|\.\.\.)\s*[^\s#]/
+
+export function parseFlatLines(lines: readonly string[]): readonly FlatLine[] {
+  return lines.flatMap((text, index) => {
+    if (!contentPattern.test(text)) return []
+    const dashWidth = /^-(?: +|$)/.exec(text)?.[0].length ?? 0
+    const key = scanLineKey(text, dashWidth, text.length)
+    const valueOffset = key ? key.colonOffset + 1 : Math.min(dashWidth, 1)
+    const { start, end, continuation } = scanLineValue(text, valueOffset, text.length)
+    const value = text.slice(start, end)
+    return [{ index, dashWidth, key: key?.text, value, isValueContinued: continuation !== null }]
+  })
+}
+
+/** Checks whether no line is indented, although a key follows a line that opens a block. */
+export function isFlatText(lines: readonly string[]): boolean {
+  if (lines.some((line) => /^\s+[^\s#]/.test(line))) return false
+  return parseFlatLines(lines).some((line, index, all) => {
+    const next = all[index + 1]
+    if (!next) return false
+    if (line.isValueContinued) return line.key !== undefined
+    return next.dashWidth === 0
+      ? line.value === '' || line.dashWidth > 0
+      : line.value === '' && line.dashWidth > 0
   })
 }
 
 /**
- * Indents each line. For example, `sync:`, `toHost:` and `pods:` get 0, 2 and 4 spaces. Returns null if it is
- * not certain where some line belongs.
+ * For example, `sync:`, `toHost:` and `pods:` get 0, 2 and 4 spaces. A failure has the line that fits
+ * nowhere.
  */
-export function indentFlatLines(lines: readonly string[], tree: KnownSettingsTree): readonly string[] | null {
-  const openLevels = [createLevel(tree)]
-  const indentedLines: string[] = []
-  for (const line of lines) {
-    const staysAtMargin = isBlankLine(line) || commentOrDocumentMarkerPattern.test(line)
-    const depth = staysAtMargin ? 0 : placeLineInOpenLevels(line, openLevels)
-    if (depth === null) return null
-    indentedLines.push(indentStep.repeat(depth) + line)
+export function indentFlatLines(lines: readonly string[], shape: Shape): IndentedLines {
+  if (lines.length > inputLimits.flatLines) return { ok: false, line: inputLimits.flatLines + 1 }
+  const root: Level = { shape, parent: null, path: [], column: 0, content: 'empty', keys: null }
+  let readings: readonly (Reading | null)[] = [null]
+  const seenKeys = new Set<string | undefined>()
+  for (const line of parseFlatLines(lines)) {
+    const isKeyNew = !seenKeys.has(line.key)
+    seenKeys.add(line.key)
+    readings = keepLikeliest(readings.flatMap((reading) => extendReading(reading, root, line, isKeyNew)))
+    if (readings.length === 0 || line.isValueContinued) return { ok: false, line: line.index + 1 }
   }
-  return indentedLines
+  const [best, second] = readings
+  return applyReading(lines, best && second ? addRival(best, second) : (best ?? null))
 }
 
-/**
- * Adds a line to the open level that it belongs to, and returns the depth of that level. This changes
- * `openLevels`: deeper levels are closed, and the line may open a new one. Returns null if the level is not
- * certain.
- */
-function placeLineInOpenLevels(line: string, openLevels: OpenLevel[]): number | null {
-  const { dash, content = '' } = dashAndContentPattern.exec(line)?.groups ?? {}
-  const entry = parseEntry(content)
-  if (dash) return addListItem(entry, openLevels)
-  if (!entry) return null
-  const depth = findKeyDepth(entry.key, openLevels)
-  if (depth !== null) addEntry(entry, depth, openLevels)
-  return depth
-}
-
-/**
- * Adds an item to the deepest open list, and returns the depth of that list, or null if there is none.
- * `firstEntry` is the entry after the dash, or null if the item is a scalar.
- */
-function addListItem(firstEntry: Entry | null, openLevels: OpenLevel[]): number | null {
-  const listDepth = openLevels.findLastIndex(canTakeListItem)
-  const list = openLevels[listDepth]
-  if (!list) return null
-  list.isList = true
-  closeLevelsBelow(listDepth, openLevels)
-  if (firstEntry) {
-    openLevels.push(createLevel(list.setting.children.get('[]') ?? schemalessSetting))
-    addEntry(firstEntry, listDepth + 1, openLevels)
+/** The deepest level comes first, so that it wins at equal cost. */
+function extendReading(previous: Reading | null, root: Level, line: FlatLine, isKeyNew: boolean): Reading[] {
+  const readings: Reading[] = []
+  let cost = previous?.cost ?? 0
+  for (let owner: Level | null = previous?.deepest ?? root; owner; owner = owner.parent) {
+    const added = line.dashWidth > 0 ? addItem(owner, line) : addKey(owner, line, isKeyNew)
+    if (added && owner.path.length < maxDepth)
+      readings.push({ previous, line, owner, deepest: added.deepest, cost: cost + added.cost })
+    if (owner.content === 'empty') cost += costs.emptyBlock
   }
-  return listDepth
+  return readings
 }
 
-function canTakeListItem({ setting, usedKeys, isList }: OpenLevel): boolean {
-  const mayBeList = setting.children.has('[]') || isSchemaless(setting)
-  return isList || (mayBeList && usedKeys.size === 0)
+/** Readings that put a line into the same level continue alike, so only the cheapest one is followed. */
+function keepLikeliest(readings: readonly Reading[]): readonly Reading[] {
+  const readingsByOwner = new Map<Level, Reading>()
+  for (const reading of readings.toSorted((a, b) => a.cost - b.cost)) {
+    const best = readingsByOwner.get(reading.owner)
+    readingsByOwner.set(reading.owner, best ? addRival(best, reading) : reading)
+  }
+  return [...readingsByOwner.values()].slice(0, beamWidth)
 }
 
-/**
- * Adds an entry to the map at a depth, and closes the deeper levels. An entry without a value opens a new
- * level.
- */
-function addEntry({ key, hasValue }: Entry, depth: number, openLevels: OpenLevel[]): void {
-  const map = openLevels[depth]
-  if (!map) return
-  map.usedKeys.add(key)
-  closeLevelsBelow(depth, openLevels)
-  if (!hasValue) openLevels.push(createLevel(findChildSetting(map.setting, key)))
+function addRival(best: Reading, rival: Reading): Reading {
+  return !best.rival && rival.cost - best.cost <= maxRivalExtraCost ? { ...best, rival } : best
 }
 
-/**
- * Looks up a key in the chart. If the chart does not describe what is inside it, as for `affinity`, the
- * structure from Kubernetes is used where we know it.
- */
-function findChildSetting(parent: KnownSettingsTree, key: string): KnownSettingsTree {
-  const chartSetting = findChildForSegment(parent, key) ?? schemalessSetting
-  if (!isSchemaless(chartSetting)) return chartSetting
-  return kubernetesSchedulingShape.children.get(key) ?? chartSetting
+type Addition = Pick<Reading, 'deepest' | 'cost'> | null
+
+function addItem(level: Level, line: FlatLine): Addition {
+  const { entry } = level.shape
+  if (!entry || level.content === 'map' || !canHold(level.shape, 'list')) return null
+  const list: Level = level.content === 'list' ? level : { ...level, content: 'list' }
+  const item = openLevel(list, '[]', entry, Math.max(line.dashWidth, indentStep))
+  if (line.key !== undefined) return addKey(item, line, true)
+  return { deepest: line.value === '' ? item : list, cost: rateValue(line.value, entry) }
 }
 
-/**
- * Returns the depth of the open map to which a key belongs, or null if that is not certain. There are three
- * kinds of map:
- * - A described map has named settings. For example, `sync` has `toHost`.
- * - A wildcard map has the child `*`, so the user chooses its keys.
- * - A schemaless map may have any key too, but we know nothing about what is below that key.
- */
-function findKeyDepth(key: string, openLevels: readonly OpenLevel[]): number | null {
-  // A map cannot have the same key twice.
-  const candidates = openLevels
-    .map((level, depth) => ({ ...level, depth }))
-    .filter(({ usedKeys }) => !usedKeys.has(key))
-
-  // The deepest described map that has this setting wins.
-  const describedMap = candidates.findLast(({ setting }) => setting.children.has(key))
-  if (!describedMap) return findDepthOfFreeKey(candidates)
-
-  // A top-level key, such as `sync`, is distinctive enough to be certain.
-  const { depth } = describedMap
-  if (depth === 0) return depth
-
-  // Any other key may also be a Kubernetes field. For example, `image` is a setting of `statefulSet`. But
-  // after the line `- name: a` in a schemaless list below `statefulSet`, it may just as well continue that
-  // item.
-  const deepestSchemalessDepth = candidates.findLast(isSchemalessMap)?.depth
-  if (deepestSchemalessDepth === undefined) return depth
-  const mayContinueListItem = deepestSchemalessDepth > depth && isListItem(deepestSchemalessDepth, openLevels)
-  return mayContinueListItem ? null : depth
+function addKey(level: Level, { key, value }: FlatLine, isKeyNew: boolean): Addition {
+  const { shape } = level
+  if (key === undefined || level.content === 'list' || !canHold(shape, 'map')) return null
+  const field = shape.fields.get(key)
+  // A field that Kubernetes lacks cannot open a block, which would take all later lines.
+  const child = field ?? shape.entry ?? (shape.isOpen && value !== '' ? anyShape : undefined)
+  if (!child) return null
+  let cost = rateValue(value, child) + (field ? 0 : rateFreeKey(key, value, shape))
+  if (field?.isOnlyInOtherVersions && !shape.isOnlyInOtherVersions) cost += costs.unusual
+  if (!isKeyNew && hasKey(level.keys, key)) {
+    // Two examples may have been copied together.
+    if (level.parent || value !== '') return null
+    cost += costs.repeatedSection
+  }
+  const map: Level = { ...level, content: 'map', keys: { key, previous: level.keys } }
+  return { deepest: value === '' ? openLevel(map, key, child, indentStep) : map, cost }
 }
 
-/**
- * Returns the depth for a key that no open map describes. Returns null if no map takes such a key, or if the
- * choice is not certain.
- */
-function findDepthOfFreeKey(candidates: readonly LevelWithDepth[]): number | null {
-  const deepestMap = candidates.findLast((level) => isSchemalessMap(level) || level.setting.children.has('*'))
-  if (!deepestMap) return null
-  const isWildcardMap = deepestMap.setting.children.has('*')
-  if (isWildcardMap) return deepestMap.depth
-
-  // The map is schemaless. If it is still empty, the key must be its first key.
-  if (deepestMap.usedKeys.size === 0) return deepestMap.depth
-  // With nested schemaless maps, there is no telling where the inner one ends. For example, after `a:`, `b:`
-  // and `c: 1`, the key `d` could belong to `b` or to `a`.
-  const areSchemalessMapsNested = candidates.filter(isSchemalessMap).length > 1
-  return areSchemalessMapsNested ? null : deepestMap.depth
+function openLevel(parent: Level, key: string, shape: Shape, indent: number): Level {
+  const path = [...parent.path, key]
+  return { shape, parent, path, column: parent.column + indent, content: 'empty', keys: null }
 }
 
-function isSchemalessMap({ setting, isList }: OpenLevel): boolean {
-  return !isList && isSchemaless(setting)
+function hasKey(keys: KeyChain | null, key: string): boolean {
+  for (let link = keys; link; link = link.previous) if (link.key === key) return true
+  return false
 }
 
-function isListItem(depth: number, openLevels: readonly OpenLevel[]): boolean {
-  const parentLevel = openLevels[depth - 1]
-  return parentLevel?.isList === true
+function rateValue(value: string, shape: Shape): number {
+  if (/^(?:|null|~|\*.*)$/.test(value)) return 0
+  if (value.startsWith('[')) return canHold(shape, 'list') ? 0 : costs.misfit
+  if (value.startsWith('{')) return canHold(shape, 'map') ? 0 : costs.misfit
+  return isCollectionShape(shape) ? costs.misfit : 0
 }
 
-function isSchemaless(setting: KnownSettingsTree): boolean {
-  return setting.children.size === 0
+/** `topologyKey: zone` and `enabled: true` are unlikely labels, and `size: large` is not a resource. */
+function rateFreeKey(key: string, value: string, { entry }: Shape): number {
+  if (!entry) return costs.misfit
+  const isUnusual =
+    (entry.kind === 'string' && (/^[a-z]+[A-Z]/.test(key) || /^(?:true|false|\d+)$/.test(value))) ||
+    (entry.kind === 'quantity' && !/^(?:cpu|memory|storage|pods|services)$|[./-]/.test(key))
+  return isUnusual ? costs.unusual : costs.freeKey
 }
 
-function createLevel(setting: KnownSettingsTree): OpenLevel {
-  return { setting, usedKeys: new Set(), isList: false }
+function applyReading(lines: readonly string[], last: Reading | null): IndentedLines {
+  const indented = [...lines]
+  const doubts = new Map<number, AmbiguousLine>()
+  let isGuess = false
+  let forcedLineCount = 0
+  for (let reading = last; reading; reading = reading.previous) {
+    // Comments go with the line below them.
+    for (let index = reading.line.index; index > (reading.previous?.line.index ?? -1); index--) {
+      const text = lines[index]?.trimStart() ?? ''
+      if (index === reading.line.index || text.startsWith('#'))
+        indented[index] = ' '.repeat(reading.owner.column) + text
+    }
+    if (reading.cost - (reading.previous?.cost ?? 0) >= costs.emptyBlock) forcedLineCount++
+    if (!reading.rival) continue
+    const [{ line, owner }, other] = findFork(reading, reading.rival)
+    const key = line.key ?? '-'
+    doubts.set(line.index, { line: line.index + 1, key, path: owner.path, otherPath: other.owner.path })
+    isGuess ||= owner.shape.kind === 'any' && !owner.shape.fields.has(key)
+  }
+  const ambiguousLines = [...doubts.values()].toSorted((a, b) => a.line - b.line)
+  return { ok: true, lines: indented, ambiguousLines, isGuess, forcedLineCount }
 }
 
-function closeLevelsBelow(depth: number, openLevels: OpenLevel[]): void {
-  openLevels.splice(depth + 1)
-}
-
-function parseEntry(line: string): Entry | null {
-  const { plainKey, doubleQuotedKey, singleQuotedKey, value = '' } = entryPattern.exec(line)?.groups ?? {}
-  const key = plainKey ?? doubleQuotedKey ?? singleQuotedKey
-  if (key === undefined) return null
-  return { key, hasValue: value !== '' && !value.startsWith('#') }
+/** Returns both readings at the first line in which they differ. */
+function findFork(first: Reading, second: Reading): readonly [Reading, Reading] {
+  let [a, b] = [first, second]
+  while (a.previous && b.previous && a.previous !== b.previous) [a, b] = [a.previous, b.previous]
+  return [a, b]
 }

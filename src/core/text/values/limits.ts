@@ -10,6 +10,8 @@ export const inputLimits = {
   documents: 10_000,
   /** Releases of virtual clusters in one file, for the table of upgrades. */
   releases: 200,
+  /** Lines of a text whose indentation is restored. */
+  flatLines: 5000,
   depth: 100,
   aliases: 1000,
   mergedKeys: 10_000,

@@ -56,6 +56,7 @@ export const schemaRules: readonly Rule[] = [
         ruleExample.statefulSet({ highAvailability: { leaseDuratoin: 60 } }),
         { overrides: { controlPlain: {} } },
         { overrides: { sync: { ingresses: { enabled: true } } } },
+        ruleExample.syncToHost({ resources: { requests: { memory: '1Gi' } } }),
         { chart: '0.24', overrides: { controlPlane: { distro: { k8s: { image: { tag: 'v1.32.1' } } } } } },
         { chart: '0.21', overrides: setAtPath({}, splitDottedPath(settingRemovedInPatch.path), true) },
         { chart: '0.36', overrides: { experimental: { reuseNamespace: true } } },
@@ -220,10 +221,12 @@ function reportMovedSetting(context: RuleContext, unknownKey: UnknownKey): RawFi
     return { ...baseFinding, message }
   }
 
-  const message = appendLastVersion(t`${settingName} is now ${newSettingNames}.`, otherVersions)
+  const message = move.sameName
+    ? t`${settingName} does not exist. Did you mean ${newSettingNames}?`
+    : appendLastVersion(t`${settingName} is now ${newSettingNames}.`, otherVersions)
   const schemaValidEdits = tryFitEditsToSchema(context, knownOverrides, move.edits)
   if (!schemaValidEdits) return { ...baseFinding, message }
-  const createFix = move.isLossy ? fix.toConfirm : fix.safe
+  const createFix = move.isLossy || move.sameName === 'possible' ? fix.toConfirm : fix.safe
   // The first edit removes the old setting, and further edits set the new ones. There are no further edits
   // if, for example, the user has already set the new setting.
   const setsNewValue = move.edits.length > 1

@@ -1,4 +1,4 @@
-import { type KubernetesType, parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
+import { type KubernetesType, parseKubernetesType } from './kubernetes-types.ts'
 import { type PathTreeNode, buildPathTree } from '../../text/values/pattern-tree.ts'
 import { kubernetesTypesBySetting } from './kubernetes-fields.ts'
 

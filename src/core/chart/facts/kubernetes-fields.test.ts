@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
-import { loadCatalog, chartMinorsNewestFirst, type Catalog } from '../../chart/catalog/catalog.ts'
-import { findChartSetting } from '../../chart/catalog/fields.ts'
+import { loadCatalog, chartMinorsNewestFirst, type Catalog } from '../catalog/catalog.ts'
+import { findChartSetting } from '../catalog/fields.ts'
 import {
   formatWildcardPath,
   getChildSchemaNode,
   getRootSchemaNode,
   type ChartSchemaNode,
   readSchemaType,
-} from '../../chart/catalog/schema.ts'
-import { parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
+} from '../catalog/schema.ts'
+import { parseKubernetesType } from './kubernetes-types.ts'
 import { isObject } from '../../text/json.ts'
 import { kubernetesTypesBySetting } from './kubernetes-fields.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'

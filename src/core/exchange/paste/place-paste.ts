@@ -1,0 +1,159 @@
+import { t } from '../../../i18n/index.ts'
+import type { Catalog } from '../../chart/catalog/catalog.ts'
+// A paste is handled within its event, so it cannot wait for a dynamic import.
+import storedSettings from '../../chart/catalog/lifetimes.json'
+import { parseSettingLifetimes } from '../../chart/catalog/lifetimes.ts'
+import { buildValuesShape } from '../../chart/catalog/values-shape.ts'
+import { type JsonObject } from '../../text/json.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
+import type { Shape } from '../../text/paste/shape.ts'
+import { inputLimits } from '../../text/values/limits.ts'
+import { buildPathTree } from '../../text/values/pattern-tree.ts'
+import { parseValuesDocumentCached } from '../../text/values/read-document.ts'
+import { isSameJson } from '../../text/values/tree.ts'
+import { insertAsText, locatePasteCursor, type Paste, type PasteCursor } from './cursor.ts'
+import { describeMerge, describeNewFile, namePlaces, type PasteSummary } from './describe-paste.ts'
+import { type Insertion, inspectInsertion } from './fit.ts'
+import { mergeSnippet, type MergeTarget } from './merge-snippet.ts'
+import { findSnippetPlaces, type SnippetPlace, startsWithChartSection } from './places.ts'
+import { type PastedSnippet, readSnippet } from './snippet.ts'
+
+export { insertAsText, type Paste }
+
+export interface PlacedPaste extends PasteSummary {
+  /**
+   * `replaced` is a repaired paste over the whole file. `inserted` is unchanged text that has found no place.
+   */
+  readonly kind: 'merged' | 'replaced' | 'inserted'
+  /** The whole file. */
+  readonly text: string
+  /** Other results that the user can choose. */
+  readonly choices: readonly { readonly name: string; readonly result: PlacedPaste }[]
+}
+
+const getShape = memoizePerObject((schema: JsonObject) =>
+  buildValuesShape(buildPathTree(parseSettingLifetimes(storedSettings)), schema),
+)
+
+/**
+ * Decides what a paste does, in the order of docs/page.md. Null means: insert it unchanged, and say nothing.
+ */
+export function placePaste(
+  paste: Paste,
+  { schema, defaults }: Pick<Catalog, 'schema' | 'defaults'>,
+): PlacedPaste | null {
+  const plainText = insertAsText(paste)
+  const restoresFile = plainText === paste.previousText || plainText === paste.text
+  // The editor reports a text beyond the limit.
+  if (restoresFile || plainText.length > inputLimits.textCharacters) return null
+  const root = getShape(schema)
+  const cursor = locatePasteCursor(paste)
+  const snippet = readSnippet(paste.snippet)
+  if (isValueOrComment(paste, snippet, cursor, root)) return null
+  const insertion = inspectInsertion(paste, root)
+  const oldFile = parseValuesDocumentCached(paste.text)
+  if (fitsAsText(insertion, snippet, cursor, root)) return null
+
+  const insert = (reason: string, choices: PlacedPaste['choices'] = []): PlacedPaste => {
+    const sentence = insertion.disturbsOthers ? `${t`It moves or cancels other settings.`} ${reason}` : reason
+    return { kind: 'inserted', text: plainText, headline: t`Pasted as text.`, sentence, choices }
+  }
+  const file = parseValuesDocumentCached(cursor.file)
+  if (!file) return !oldFile && insertion.belongs ? null : insert(t`The rest of the file is not valid YAML.`)
+  const oldValues = oldFile && paste.start < paste.end ? oldFile.values : file.values
+  const target = { file, oldValues, chartDefaults: defaults }
+  const { chosen, offered } = findSnippetPlaces(snippet, cursor, file.values, root)
+  if (cursor.position.endsWith('-string') && !startsWithChartSection(snippet, root)) {
+    const choices = listChoices(
+      (chosen ? [chosen] : offered).filter(({ known }) => known > 1),
+      snippet,
+      target,
+    )
+    if (!staysInString(insertion))
+      return insert(t`The cursor is in a block string, but the text is not indented to stay in it.`, choices)
+    return choices.length > 0 ? insert(t`It continues the block string above it.`, choices) : null
+  }
+
+  const topLevel = snippet.kind === 'list' ? null : snippet.readAt(root)
+  const isWholeFile =
+    cursor.file.trim() === '' && (chosen ? [chosen] : offered).every(({ path }) => path.length === 0)
+  if (isWholeFile && topLevel && topLevel.repairs.length === 0) return null
+  const choices = isWholeFile ? [] : listChoices(offered, snippet, target)
+  const place = isWholeFile && topLevel ? { ...topLevel, path: [] } : chosen
+  const result = place && mergeAt(place, snippet, target)
+  if (!result) return insert(explainMissingPlace(snippet, offered, root), choices)
+  // A key that only Kubernetes or a nested block lacks is a finding, and no reason to move the lines.
+  const isSameAsText =
+    !isWholeFile &&
+    !insertion.disturbsOthers &&
+    choices.length === 0 &&
+    place.repairs.every((repair) => repair === 'shift') &&
+    hasSameValues(plainText, result.text)
+  return isSameAsText ? null : { ...result, choices }
+}
+
+function isValueOrComment(
+  paste: Paste,
+  snippet: PastedSnippet,
+  { position }: PasteCursor,
+  root: Shape,
+): boolean {
+  if (snippet.kind === 'value') return true
+  if (position === 'inline') return !paste.snippet.includes('\n')
+  return snippet.kind === 'braces' && position === 'value' && !startsWithChartSection(snippet, root)
+}
+
+function fitsAsText(
+  insertion: Insertion,
+  snippet: PastedSnippet,
+  { position, file }: PasteCursor,
+  root: Shape,
+): boolean {
+  if (file.trim() === '' || !insertion.isReadable || insertion.disturbsOthers) return false
+  if (position === 'block-string') return staysInString(insertion)
+  return (
+    insertion.belongs &&
+    !snippet.isDamaged &&
+    !(insertion.isInOpenBlock && startsWithChartSection(snippet, root))
+  )
+}
+
+const staysInString = ({ isReadable, addsKeysOrItems }: Insertion): boolean => isReadable && !addsKeysOrItems
+
+function hasSameValues(plainText: string, mergedText: string): boolean {
+  const [plain, merged] = [plainText, mergedText].map((text) => parseValuesDocumentCached(text))
+  return (
+    isSameJson(plain?.values, merged?.values) &&
+    plain?.textAfterFirstDocument === merged?.textAfterFirstDocument
+  )
+}
+
+function mergeAt(place: SnippetPlace, snippet: PastedSnippet, target: MergeTarget): PlacedPaste | null {
+  const merged = mergeSnippet(target, place)
+  if (!merged) return null
+  const { text } = merged
+  return target.file.source.trim() === ''
+    ? { kind: 'replaced', text, choices: [], ...describeNewFile(place, snippet) }
+    : { kind: 'merged', text, choices: [], ...describeMerge(merged, snippet) }
+}
+
+function listChoices(
+  places: readonly SnippetPlace[],
+  snippet: PastedSnippet,
+  target: MergeTarget,
+): PlacedPaste['choices'] {
+  return namePlaces(places, snippet).flatMap(({ name, place }) => {
+    const result = mergeAt(place, snippet, target)
+    return result ? [{ name, result }] : []
+  })
+}
+
+function explainMissingPlace(snippet: PastedSnippet, offered: readonly SnippetPlace[], root: Shape): string {
+  if (offered.length > 1) return t`The chart has these settings in ${offered.length} places.`
+  if (offered.length === 1) return t`No block at the cursor has all of its keys.`
+  const reading = snippet.readAt(root)
+  if (!reading) return snippet.explainAt(root) ?? t`It repeats too many keys.`
+  return snippet.kind === 'list'
+    ? t`No list at the cursor takes these items.`
+    : t`No place was found for all of its keys.`
+}
