@@ -131,6 +131,14 @@ test.each([
     /adds 1/,
   ],
   ['the top level, out of a block string', manifests.trimEnd(), '^', section, section, /adds 1/],
+  [
+    'the reading that leaves a disabled block',
+    'controlPlane:',
+    '^',
+    'coredns:\nenabled: false\nservice:\nlabels: {}',
+    '  coredns:\n    enabled: false\n  service:\n    labels: {}\n',
+    /two readings/,
+  ],
   ['the top level, out of a sidecar', sidecar, '^', section, section, /file\. It adds/],
   [
     'the only place',

@@ -26,6 +26,8 @@ interface Level {
   readonly column: number
   readonly content: 'empty' | 'map' | 'list'
   readonly keys: KeyChain | null
+  /** People rarely go on to configure what they have turned off. */
+  readonly isDisabled?: boolean
 }
 
 interface KeyChain {
@@ -67,7 +69,7 @@ export type IndentedLines =
   | { readonly ok: false; readonly line: number }
 
 /** A key that the chart or Kubernetes defines costs nothing. */
-const costs = { freeKey: 1, unusual: 2, repeatedSection: 3, emptyBlock: 5, misfit: 8 }
+const costs = { inDisabledBlock: 0.5, freeKey: 1, unusual: 2, repeatedSection: 3, emptyBlock: 5, misfit: 8 }
 const maxRivalExtraCost = 1
 const beamWidth = 12
 /** The work for a line grows with the number of open levels. Real files have up to 16. */
@@ -172,7 +174,9 @@ function addKey(level: Level, { key, value }: FlatLine, isKeyNew: boolean): Addi
     if (level.parent || value !== '') return null
     cost += costs.repeatedSection
   }
-  const map: Level = { ...level, content: 'map', keys: { key, previous: level.keys } }
+  if (level.isDisabled && value === '') cost += costs.inDisabledBlock
+  const isDisabled = key === 'enabled' && value === 'false'
+  const map: Level = { ...level, isDisabled, content: 'map', keys: { key, previous: level.keys } }
   return { deepest: value === '' ? openLevel(map, key, child, indentStep) : map, cost }
 }
 
