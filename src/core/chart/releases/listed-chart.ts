@@ -35,6 +35,8 @@ export interface ListedChart {
   readonly verified?: string
   /** The built-in rendering, defaults or schema of this release differ from the package. */
   readonly replacesBuiltIn?: boolean
+  /** The starting points or the steps fail with this release. It is offered, but the wizard never chooses it. */
+  readonly heldBack?: true
 }
 
 const versionPattern = /^\d+\.\d+\.\d+(?:-[\w.-]+)?$/
@@ -59,7 +61,7 @@ function compareNewestFirst({ version: a }: ListedChart, { version: b }: ListedC
 }
 
 function parseEntry(entry: Json): ListedChart | null {
-  const { version, id, file, support, kubernetesImages, verified, replacesBuiltIn } = asMap(entry)
+  const { version, id, file, support, kubernetesImages, verified, replacesBuiltIn, heldBack } = asMap(entry)
   if (!matches(version, versionPattern) || !matches(file, fileNamePattern)) return null
   if (!matches(id, /^[^@]+@\w+$/) || !id.startsWith(`${version}@`)) return null
   return {
@@ -70,6 +72,7 @@ function parseEntry(entry: Json): ListedChart | null {
     ...(isImageTable(kubernetesImages) && { kubernetesImages }),
     ...(isDate(verified) && { verified }),
     ...(replacesBuiltIn === true && { replacesBuiltIn }),
+    ...(heldBack === true && { heldBack }),
   }
 }
 
