@@ -446,6 +446,7 @@ const entryPoints = new Set([
   'core/chart/load-version.ts',
   'core/chart/releases/chart-source.ts',
   'core/chart/releases/listed-chart.ts',
+  'core/chart/releases/newest-patch.ts',
   'core/chart/releases/removed-settings.ts',
   'core/chart/releases/resolve-version.ts',
   'core/chart/releases/starting-chart.ts',

@@ -25,7 +25,7 @@ import { getWizardState } from './base/state/store.ts'
 import './base/loading/zod-config.ts'
 import { saveDraftAndStartNew } from './drafts/save-drafts.ts'
 import { initialConfig } from './base/state/initial-config.ts'
-import { applyReplacingPackages, loadChartList } from './base/loading/site-charts.ts'
+import { resolveSavedCharts, loadChartList } from './base/loading/site-charts.ts'
 
 // Opens a share link, which is a URL whose fragment contains an encoded configuration. The module is loaded
 // on demand, so that only visitors with a link download the decoder.
@@ -52,7 +52,7 @@ export async function openLink(fragment: string): Promise<void> {
     return
   }
   const { senderNote = '', omittedContent } = link
-  const configWithPreset = await applyReplacingPackages(withDetectedPreset(link.config))
+  const configWithPreset = await resolveSavedCharts(withDetectedPreset(link.config))
   // A link that was copied from the address bar may omit a part of the configuration.
   const { config, notice } = await ensureChartAvailable(
     omittedContent ? recordOmittedContent(configWithPreset, omittedContent) : configWithPreset,

@@ -18,11 +18,15 @@ import {
   describeChartSupport,
   describeUpgradeAdvice,
   recommendChartMinor,
+  describeHeldBackChart,
 } from '../base/state/version-advice.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
-import { listOfferedChartIds, resolveVersion } from '../../core/chart/releases/resolve-version.ts'
-import { findLaterListedPatch } from '../../repositories/assess/upgrade-targets.ts'
+import {
+  resolveVersion,
+  getVersionOfChart,
+  listSelectableChartIds,
+} from '../../core/chart/releases/resolve-version.ts'
 
 // The row in which the user selects the vCluster version to upgrade to. It also says which one is
 // recommended.
@@ -59,7 +63,8 @@ export function TargetVersion({
   )
   const isLatestPatchSelected = selectedChartId === runningRelease.chart && runningRelease.isPatched
   const recommendedMinor = recommendChartMinor(config)
-  const isUpgradeRecommended = !isUploadedChart && compareMinors(recommendedMinor, selectedChartId) > 0
+  const isUpgradeRecommended = !isUploadedChart && isLaterRelease(recommendedMinor, selectedChartId)
+  const isPatchRecommended = compareMinors(recommendedMinor, selectedChartId) === 0
   const adviceId = `${selectId}-advice`
 
   function selectRecommendedVersion(): void {
@@ -74,10 +79,12 @@ export function TargetVersion({
       htmlFor={selectId}
       note={
         <>
-          <span id={adviceId}>{describeUpgradeAdvice(config)}</span>{' '}
+          <span id={adviceId}>{describeHeldBackChart(config.chart) || describeUpgradeAdvice(config)}</span>{' '}
           {isUpgradeRecommended && (
             <Button variant="link" onClick={selectRecommendedVersion}>
-              {messages.upgradeTo(toMinor(recommendedMinor))}
+              {messages.upgradeTo(
+                isPatchRecommended ? getVersionOfChart(recommendedMinor) : toMinor(recommendedMinor),
+              )}
             </Button>
           )}
         </>
@@ -111,15 +118,22 @@ function selectVersion(optionValue: string, runningRelease: RunningReleaseState)
   )
 }
 
-/** Lists the running chart, its newest listed patch release and each later minor version, newest first. */
+function isLaterRelease(chartId: string, baseId: string, baseVersion = getVersionOfChart(baseId)): boolean {
+  return (
+    compareMinors(chartId, baseId) > 0 || isLaterPatchOfSameMinor(getVersionOfChart(chartId), baseVersion)
+  )
+}
+
+/** Lists the running chart and the later releases that are offered, newest first. */
 function listTargetChartIds(
   runningId: string,
   runningVersion: string | undefined,
   selectedId: string,
 ): readonly string[] {
-  const laterIds = listOfferedChartIds().filter((id) => compareMinors(id, runningId) > 0)
-  const patch = runningVersion === undefined ? undefined : findLaterListedPatch(runningVersion)
-  const ids = [...laterIds, ...(patch ? [patch.id] : []), runningId]
+  const laterIds = listSelectableChartIds().filter(
+    (id) => id !== runningId && isLaterRelease(id, runningId, runningVersion),
+  )
+  const ids = [...laterIds, runningId]
   // vCluster cannot be downgraded. But a link or a file may already ask for any version.
   return ids.includes(selectedId) ? ids : [selectedId, ...ids].toSorted((a, b) => compareMinors(b, a))
 }
@@ -154,7 +168,12 @@ function listVersionOptions(
         { value: minor, label: runningVersion },
       )
     } else {
-      options.push({ value: minor, label: formatLabel(formatChartVersion(minor)) })
+      const sharesMinor = chartIds.some((id) => id !== minor && compareMinors(id, minor) === 0)
+      const exactVersion = (minor === runningMinor && runningVersion) || getVersionOfChart(minor)
+      options.push({
+        value: minor,
+        label: formatLabel(sharesMinor ? exactVersion : formatChartVersion(minor)),
+      })
     }
   }
   return options

@@ -21,6 +21,7 @@ import { dispatch } from '../base/state/dispatch.ts'
 import { setUserFiles } from '../base/state/user-files.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { saveDraftAndStartNew } from '../drafts/save-drafts.ts'
+import { chooseChartId } from '../../core/chart/releases/resolve-version.ts'
 
 // Replaces the configuration on the page with imported values: either as a running release that the user
 // wants to change, or as a new virtual cluster.
@@ -147,7 +148,7 @@ export function openAsNewCluster(
     : completeNameAndNamespace(imported, enteredDetails.name, enteredDetails.namespace)
   const installerId = imported.installer?.tool ?? enteredDetails.installerId
   openImportedValues(imported, {
-    chart: chartMinor,
+    chart: imported.exactChartVersion ? chartMinor : chooseChartId(chartMinor),
     // Each setting of the second file gets a to-do comment, so that the user fills it in.
     text: convertSecretsCommentToTodos(imported.valuesFileText ?? '', imported.values),
     release,

@@ -15,7 +15,7 @@ import { getWizardState } from '../base/state/store.ts'
 import { openConfiguration } from '../import/open-release.ts'
 import { messages } from './messages.ts'
 import styles from './OpenExisting.module.css'
-import { applyReplacingPackages } from '../base/loading/site-charts.ts'
+import { resolveSavedCharts } from '../base/loading/site-charts.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 
 // The list of drafts in the view "Open existing". A draft is earlier work that is saved in this browser.
@@ -103,7 +103,7 @@ function DraftRow({ draft, timeFormat, onDelete }: DraftRowProps): React.JSX.Ele
 }
 
 async function openDraft(draft: Draft): Promise<void> {
-  const config = await applyReplacingPackages(repairOpenedWork(draft.config))
+  const config = await resolveSavedCharts(repairOpenedWork(draft.config))
   const isAlreadyOpen = isSameConfig(config, getWizardState().config)
   if (isAlreadyOpen) {
     navigate('start')

@@ -164,9 +164,9 @@ function renderNewValues({ charts, render }: LoadedChange, values: JsonObject): 
  */
 async function loadUpgradeCharts({ charts }: LoadedChange): Promise<PlanInput['chart']> {
   const { runningChart, newChart } = charts
-  const intermediateCharts = await loadIntermediateCharts(runningChart.catalog.minor, newChart.catalog.minor)
+  const chartsOnTheWay = await loadIntermediateCharts(runningChart.catalog.minor, newChart.catalog.minor)
   if (runningChart.catalog.minor === newChart.catalog.minor) return newChart
-  return { ...newChart, runningChart, intermediateCharts }
+  return { ...newChart, runningChart, ...chartsOnTheWay }
 }
 
 /**

@@ -5,12 +5,12 @@ import type { ChartTemplates, Template } from './render/context.ts'
 import { renderTemplates } from './render/render.ts'
 import { renderTemplatesCached } from './render/render-cache.ts'
 import type { LoadedChart } from './render-config.ts'
-import { compareMinors, isChartPackageId } from '../text/formats/minor.ts'
+import { compareMinors, isChartPackageId, toMinor } from '../text/formats/minor.ts'
 import { portableRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject } from '../text/json.ts'
 import { computeEffectiveValues } from '../text/values/coalesce.ts'
 import { createTrialTemplates } from './render/trial-templates.ts'
-import { listOfferedChartIds } from './releases/resolve-version.ts'
+import { listOfferedChartIds, chooseChartId } from './releases/resolve-version.ts'
 import { loadListedChart } from './releases/load-listed.ts'
 
 // Loads a supported chart version on demand: its catalog (defaults and schema) and its templates, which are
@@ -52,13 +52,20 @@ export async function loadChartOfMinor(
   minor: string,
   runningMinor: string = minor,
 ): Promise<LoadedChart | null> {
-  const loadedChart = await (isChartPackageId(minor) ? loadListedChart(minor) : loadBuiltInChart(minor))
+  const loadedChart = await (isChartPackageId(minor) ? loadListedRelease(minor) : loadBuiltInChart(minor))
   if (!loadedChart || runningMinor === minor) return loadedChart
   return {
     ...loadedChart,
     runningChart: await loadChartOfMinor(runningMinor),
-    intermediateCharts: await loadIntermediateCharts(runningMinor, minor),
+    ...(await loadIntermediateCharts(runningMinor, minor)),
   }
+}
+
+async function loadListedRelease(packageId: string): Promise<LoadedChart | null> {
+  const release = await loadListedChart(packageId)
+  if (!release) return null
+  const chart = release.chart ?? (await loadBuiltInChart(toMinor(packageId)))?.chart
+  return chart ? { ...release, chart } : null
 }
 
 async function loadBuiltInChart(minor: string): Promise<LoadedChart | null> {
@@ -76,19 +83,21 @@ export async function loadTemplates(minor: string): Promise<ChartTemplates | nul
   return templates
 }
 
-/**
- * Loads the charts between two minor versions, oldest first: 0.34 and 0.35 for an upgrade from 0.33 to 0.36.
- */
+/** Loads the charts that an upgrade may pass: from 0.33 to 0.36, the newest 0.33, 0.34 and 0.35. */
 export async function loadIntermediateCharts(
   oldMinor: string,
   newMinor: string,
-): Promise<readonly LoadedChart[]> {
+): Promise<Pick<LoadedChart, 'intermediateCharts' | 'runningPatchChart'>> {
   const minorsOldestFirst = listOfferedChartIds().toReversed()
   const intermediateMinors = minorsOldestFirst.filter(
     (minor) => compareMinors(minor, oldMinor) > 0 && compareMinors(minor, newMinor) < 0,
   )
   const loadedCharts = await Promise.all(intermediateMinors.map((minor) => loadChartOfMinor(minor)))
-  return loadedCharts.filter((loadedChart) => loadedChart !== null)
+  const isMinorUpgrade = compareMinors(oldMinor, newMinor) < 0
+  return {
+    intermediateCharts: loadedCharts.filter((loadedChart) => loadedChart !== null),
+    runningPatchChart: isMinorUpgrade ? await loadChartOfMinor(chooseChartId(toMinor(oldMinor))) : null,
+  }
 }
 
 /**

@@ -30,6 +30,8 @@ export interface LoadedChart {
    * supported.
    */
   readonly runningChart?: LoadedChart | null
+  /** The newest patch release of the running minor version, which some upgrades must install first. */
+  readonly runningPatchChart?: LoadedChart | null
   /** The charts between the running one and this one, oldest first. */
   readonly intermediateCharts?: readonly LoadedChart[]
 }

@@ -1,7 +1,6 @@
 import { getLatestPatchVersion } from '../../core/chart/catalog/later-patches.ts'
 import { t } from '../../i18n/index.ts'
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
-import { getLatestPatchCatalog } from '../../core/chart/catalog/catalog.ts'
 import {
   migrateOlderOverrides,
   isEtcdTooOld,
@@ -28,8 +27,9 @@ import {
   listUncheckedUpgradeBlockers,
 } from './plan-blockers.ts'
 import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
-import { findLaterListedPatch, loadChartOfVersion } from './upgrade-targets.ts'
+import { loadChartOfVersion } from './upgrade-targets.ts'
 import { createUnsupportedVersionBlocker } from './file-blockers.ts'
+import { findNewestPatch } from '../../core/chart/releases/newest-patch.ts'
 
 // Finds the next safe upgrade of one virtual cluster, for the upgrade table. It renders the running release,
 // chooses the chart to upgrade to, migrates the values to that chart, and lists what blocks the upgrade.
@@ -84,7 +84,7 @@ interface ReleaseToUpgrade {
 }
 
 interface UpgradeContext extends ReleaseToUpgrade {
-  /** The chart that the wizard bundles for the running minor version, such as 0.36.1. */
+  /** The newest chart that the wizard has for the running minor version, such as 0.36.1. */
   readonly bundledChart: LoadedChart
   /** The chart of the exact version in the repository, such as 0.36.0. */
   readonly installedChart: LoadedChart
@@ -121,7 +121,8 @@ export async function findUpgradeOutlook(
   const { exactChartVersion, values } = importedRelease
   const installedChart = await loadChartOfVersion(exactChartVersion ?? chartMinor)
   if (!installedChart) return buildOutlookWithoutChart(exactChartVersion ?? chartMinor)
-  const bundledChart = { ...installedChart, catalog: getLatestPatchCatalog(installedChart.catalog) }
+  const bundledChart =
+    (await loadChartOfVersion(findNewestPatch(toMinor(chartMinor)) ?? '')) ?? installedChart
   const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => {
     const config: Config = {
       ...defaultConfig,
@@ -202,8 +203,7 @@ async function findPatchUpgrade(
   { bundledChart, runningRelease }: UpgradeContext,
   laterUpgradeCount: number,
 ): Promise<ChosenUpgrade | null> {
-  const knownVersion = getLatestPatchVersion(bundledChart.catalog)
-  const chart = await loadChartOfVersion(findLaterListedPatch(knownVersion)?.version ?? knownVersion)
+  const chart = await loadChartOfVersion(getLatestPatchVersion(bundledChart.catalog))
   return chart && hasNewerChartVersion(chart, runningRelease)
     ? { kind: 'patch', chart, laterUpgradeCount }
     : null
@@ -310,6 +310,7 @@ function buildUpgradePlan(context: UpgradeContext, { chart }: ChosenUpgrade, new
     chartMinor,
     nameAndNamespace,
     knownInstallerDetails,
+    installedChart,
     bundledChart,
     fastEncodings,
     runningRelease,
@@ -328,7 +329,9 @@ function buildUpgradePlan(context: UpgradeContext, { chart }: ChosenUpgrade, new
     newRelease: context.render(chart, newValues),
     // Unless one built-in chart renders both versions, the plan needs the running chart too.
     chart:
-      chart.catalog.minor === bundledChart.catalog.minor ? chart : { ...chart, runningChart: bundledChart },
+      chart.catalog.minor === installedChart.catalog.minor
+        ? chart
+        : { ...chart, runningChart: installedChart, runningPatchChart: bundledChart },
     fastEncodings,
     installer: { ...assumedInstaller, ...knownInstallerDetails },
   })

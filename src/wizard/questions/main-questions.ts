@@ -42,7 +42,7 @@ import {
   defineQuestion,
   type CompleteQuestion,
 } from './question.ts'
-import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
+import { listSelectableChartIds } from '../../core/chart/releases/resolve-version.ts'
 
 // Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
 // has its own React component, unlike the questions that are entries of a step's form.
@@ -108,7 +108,7 @@ function listStartingPointAnswers(state: ConfigWithView): readonly AnswerOption[
 /** Lists the chart versions that support the current starting point. */
 function listChartVersionAnswers({ config }: ConfigWithView): readonly AnswerOption[] {
   const minChartMinor = allPresets.find(({ id }) => id === config.start.presetId)?.minChartMinor
-  return listOfferedChartIds()
+  return listSelectableChartIds()
     .filter((minor) => !minChartMinor || isMinorAtLeast(minor, minChartMinor))
     .map((minor) => ({ value: minor, title: formatChartVersion(minor) }))
 }

@@ -36,7 +36,7 @@ export async function loadChartWithPackages(
   return {
     ...chart,
     runningChart: await findChart(runningChartId),
-    intermediateCharts: await loadIntermediateCharts(runningChartId, chartId),
+    ...(await loadIntermediateCharts(runningChartId, chartId)),
   }
 }
 

@@ -1,14 +1,12 @@
 import { create } from 'zustand'
 import { type ChartSource, provideChartSource } from '../../../core/chart/releases/chart-source.ts'
 import { type ListedChart, parseListedCharts } from '../../../core/chart/releases/listed-chart.ts'
-import { listOfferedChartIds, resolveVersion } from '../../../core/chart/releases/resolve-version.ts'
 import {
-  type Config,
-  getCatalogToInstall,
-  isChartPackageId,
-  loadCatalog,
-  type LoadedChart,
-} from '../../../core/index.ts'
+  listSelectableChartIds,
+  resolveVersion,
+  getVersionOfChart,
+} from '../../../core/chart/releases/resolve-version.ts'
+import { type Config, isChartPackageId, type LoadedChart, readFileHeader } from '../../../core/index.ts'
 
 // Gives the core the releases that are published with the site, in `charts/`. Saved work depends on them, so
 // the page keeps copies. The service worker cannot: it misses the first visit, and each build has a new
@@ -20,11 +18,14 @@ const listFileName = 'index.json'
 /** A cached page must work while its server does not answer. A list that arrives later still applies. */
 const listTimeoutMs = 5000
 
+/** Enough for a package of about 70 kB on a slow mobile connection. */
+const packageTimeoutMs = 15_000
+
 const useChartSource = create<ChartSource>()(() => ({ listed: [], openPackage }))
 provideChartSource(useChartSource.getState)
 
-/** One chart for each minor version, newest first. The component renders again when the list arrives. */
-export const useOfferedChartIds = (): readonly string[] => listOfferedChartIds(useChartSource().listed)
+/** Newest first. The component renders again when the list arrives. */
+export const useOfferedChartIds = (): readonly string[] => listSelectableChartIds(useChartSource().listed)
 
 let whenListed: Promise<void> | undefined
 
@@ -59,7 +60,10 @@ async function openPackage({ id, file }: ListedChart): Promise<LoadedChart | nul
   try {
     const [{ openChartPackage }, response] = await Promise.all([
       import('../../../core/chart/package/open-package.ts'),
-      readCopy(id).then((copy) => copy ?? fetch(buildUrl(file), { cache: 'no-cache' })),
+      readCopy(id).then(
+        (copy) =>
+          copy ?? fetch(buildUrl(file), { cache: 'no-cache', signal: AbortSignal.timeout(packageTimeoutMs) }),
+      ),
     ])
     const bytes = new Uint8Array(await response.arrayBuffer())
     const chart = await openChartPackage(bytes, Date.now())
@@ -89,27 +93,29 @@ async function readCopy(name: string): Promise<Response | undefined> {
 }
 
 /**
- * Replaces built-in charts that differ from their real packages. The exact versions stay. Returns the same
- * object if there is nothing to replace.
+ * Moves work that has only a minor version to the newest patch release, and to the package of that release if
+ * the built-in chart differs. Returns the same object if nothing changes.
  */
-export async function applyReplacingPackages(config: Config): Promise<Config> {
+export async function resolveSavedCharts(config: Config): Promise<Config> {
   await loadChartList()
-  if (!useChartSource.getState().listed.some((entry) => entry.replacesBuiltIn)) return config
   const { cluster } = config
   const { previous } = cluster
-  const catalog = await loadCatalog(config.chart)
-  const chart = await findChartOfRelease(
-    config.chart,
-    catalog && getCatalogToInstall(config, catalog).chartVersion,
-  )
-  const runningChart = previous && (await findChartOfRelease(previous.chart, previous.version))
-  if (previous && runningChart && runningChart !== previous.chart)
+  const runningChart =
+    previous && resolveChartId(previous.chart, previous.version ?? getVersionOfChart(previous.chart))
+  const staysOnRunningChart = runningChart && previous.chart === config.chart && !previous.isPatched
+  const chart = staysOnRunningChart ? runningChart : resolveChartId(config.chart, findVersionInHeader(config))
+  if (runningChart && runningChart !== previous.chart)
     return { ...config, chart, cluster: { ...cluster, previous: { ...previous, chart: runningChart } } }
   return chart === config.chart ? config : { ...config, chart }
 }
 
-async function findChartOfRelease(chartId: string, exactVersion?: string | null): Promise<string> {
+function resolveChartId(chartId: string, version = chartId): string {
   if (isChartPackageId(chartId)) return chartId
-  const { kind, id } = resolveVersion(exactVersion ?? (await loadCatalog(chartId))?.chartVersion ?? '')
-  return kind === 'listed' && (await loadCatalog(id)) ? id : chartId
+  return resolveVersion(version).id ?? chartId
+}
+
+/** The stored text keeps its old header when the user selects another version. */
+function findVersionInHeader({ text, chart }: Config): string | undefined {
+  const version = readFileHeader(text)?.version
+  return version === getVersionOfChart(chart) ? version : undefined
 }

@@ -1,7 +1,7 @@
 import { chooseStartingChart } from '../../../core/chart/releases/starting-chart.ts'
 import { loadCatalog } from '../../../core/index.ts'
 import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
-import { applyReplacingPackages, loadChartList } from '../loading/site-charts.ts'
+import { resolveSavedCharts, loadChartList } from '../loading/site-charts.ts'
 import { computeDefaultConfigFields } from '../loading/visitor-defaults.ts'
 import { findUneditedLink } from '../routing/received-link.ts'
 import { getTodayIsoDate } from '../text/dates.ts'
@@ -19,7 +19,7 @@ export async function applyChartList(): Promise<void> {
   await updateStartingChart()
   const { config } = getWizardState()
   if (findUneditedLink(config)) return
-  const resolvedConfig = await applyReplacingPackages(config)
+  const resolvedConfig = await resolveSavedCharts(config)
   const catalog = resolvedConfig === config ? null : await loadCatalog(resolvedConfig.chart)
   if (catalog && getWizardState().config === config) replaceStartingConfig(resolvedConfig, catalog)
 }

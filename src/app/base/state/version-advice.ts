@@ -7,11 +7,15 @@ import {
   type Config,
   formatChartVersion,
   compareMinors,
+  isLaterPatchOfSameMinor,
+  toMinor,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { formatDisplayDate } from '../../../i18n/dates.ts'
 import { getTodayIsoDate } from '../text/dates.ts'
-import { resolveVersion } from '../../../core/chart/releases/resolve-version.ts'
+import { chooseChartId, getVersionOfChart } from '../../../core/chart/releases/resolve-version.ts'
+import { findNewestPatch } from '../../../core/chart/releases/newest-patch.ts'
+import { findListedChart } from '../../../core/chart/releases/chart-source.ts'
 
 // Recommends a chart version from the vendor's support dates, and describes how long a version is supported.
 
@@ -42,11 +46,12 @@ function describeSupport({ state, until }: SupportStatus): string {
 
 /** The support of a chart minor version in a few words; null for a chart without known dates. */
 export function describeChartSupport(minor: string, config: Config): string | null {
+  if (findListedChart(minor)?.heldBack) return t`works only partly here`
   const support = getSupportStatus(minor, buildSupportQuery(config))
   if (!support) return null
   if (minor === findRecommendedChart(config)) return t`recommended, ${describeSupport(support)}`
-  const isAlreadyRunning = Boolean(config.cluster.previous)
-  if (isAlreadyRunning && isOnlyForNewClusters(minor)) return t`for new clusters`
+  const isUpgradeToMinor = compareMinors(config.cluster.previous?.chart ?? minor, minor) !== 0
+  if (isUpgradeToMinor && isOnlyForNewClusters(minor)) return t`for new clusters`
   return describeSupport(support)
 }
 
@@ -58,8 +63,12 @@ export function recommendChartMinor(config: Config): string {
   const { previous: runningRelease } = config.cluster
   const isNewCluster = !runningRelease
   const { minor } = adviseVersion(buildSupportQuery(config), { isNewCluster })
-  if (runningRelease && compareMinors(runningRelease.chart, minor) > 0) return runningRelease.chart
-  return resolveVersion(minor).id ?? minor
+  if (!runningRelease || compareMinors(runningRelease.chart, minor) < 0) return chooseChartId(minor)
+  const { chart: runningId, version: runningVersion = getVersionOfChart(runningId) } = runningRelease
+  const newestVersion = findNewestPatch(toMinor(runningId)) ?? runningVersion
+  return isLaterPatchOfSameMinor(newestVersion, runningVersion)
+    ? chooseChartId(toMinor(runningId))
+    : runningId
 }
 
 /** Returns null if even the best version has no support. */
@@ -67,6 +76,12 @@ export function findRecommendedChart(config: Config): string | null {
   const chartId = recommendChartMinor(config)
   const state = getSupportStatus(chartId, buildSupportQuery(config))?.state
   return state === 'supported' || state === 'ending' ? chartId : null
+}
+
+/** Returns an empty text unless the release is held back. */
+export function describeHeldBackChart(chartId: string): string {
+  if (!findListedChart(chartId)?.heldBack) return ''
+  return t`Some starting points or answers do not work with ${formatChartVersion(chartId)} yet, so check the values against its release notes.`
 }
 
 /** The sentence that names the recommended version for running virtual clusters. */

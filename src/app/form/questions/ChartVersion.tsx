@@ -27,6 +27,7 @@ import {
   findRecommendedChart,
   describeChartSupport,
   describeUpgradeAdvice,
+  describeHeldBackChart,
 } from '../../base/state/version-advice.ts'
 import { FindingCards } from '../fields/FieldFindings.tsx'
 import { getTodayIsoDate } from '../../base/text/dates.ts'
@@ -111,7 +112,7 @@ function VersionToInstallRow(): React.JSX.Element {
   const newerChartFinding = useDeepEqualSelector(({ view }) =>
     view.findings.find(({ rule }) => rule === 'chart-newer-than-rules'),
   )
-  const advice = describeVersionAdvice(config)
+  const advice = `${describeHeldBackChart(config.chart)} ${describeVersionAdvice(config)}`.trim()
   const siteChartIds = useChartIdsIncluding(config.chart).filter(
     (id) => !chartPackages.some((chart) => chart.id === id),
   )

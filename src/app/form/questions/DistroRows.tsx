@@ -10,6 +10,7 @@ import { dispatchAnswer, useQueuedAnswer } from '../../base/state/dispatch.ts'
 import { useWizard, type WizardState } from '../../base/state/store.ts'
 import { useFieldFindings } from '../fields/FieldFindings.tsx'
 import { type RadioRow, RadioRows } from './RadioRows.tsx'
+import { chooseChartId } from '../../../core/chart/releases/resolve-version.ts'
 
 // The question that selects the Kubernetes distribution ("distro" in the chart), such as k8s or k3s. Distros
 // that only older charts support are listed too. Selecting one also changes the chart, in the same undo step.
@@ -111,7 +112,7 @@ function renderFinding(
     { title: messages.switchToUpstream(), onClick: () => runKeepingFocus(() => selectDistro('k8s')) },
     {
       title: messages.returnToChart(olderChartMinor),
-      onClick: () => runKeepingFocus(() => dispatchAnswer('chart', olderChartMinor)),
+      onClick: () => runKeepingFocus(() => dispatchAnswer('chart', chooseChartId(olderChartMinor))),
     },
   ]
   return (

@@ -1,5 +1,4 @@
-import { canRenderChartExactly, defaultKubeVersion, isMinorAtLeast } from '../../../core/index.ts'
-import { t } from '../../../i18n/index.ts'
+import { describeChartDoubt, defaultKubeVersion, isMinorAtLeast } from '../../../core/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { RichText } from '../../../ui/Text.tsx'
 import { openDialog } from '../../base/state/open-dialog.ts'
@@ -26,8 +25,7 @@ export function useRenderingWarning(): string {
   const catalog = useWizard((state) => state.catalog)
   const kubeVersion = useWizard(({ config }) => config.cluster.kubeVersion ?? defaultKubeVersion)
   return [
-    !canRenderChartExactly(catalog) &&
-      t`We have not seen chart ${catalog.chartVersion}, so its manifests may differ from ours.`,
+    describeChartDoubt(catalog),
     hasOtherTagsInHelm4(catalog.minor, kubeVersion) && messages.kubeVersionLacksPatch(kubeVersion),
   ]
     .filter(Boolean)

@@ -1,4 +1,6 @@
 import type { Catalog } from './catalog.ts'
+import { findNewestPatch, listFinalReleases } from '../releases/newest-patch.ts'
+import { isLaterPatchOfSameMinor, toMinor } from '../../text/formats/minor.ts'
 
 /**
  * For some minor versions of the chart, our templates come from a patch version that is not the latest. This
@@ -12,8 +14,16 @@ const latestPatchVersionsByMinor: Readonly<Record<string, string>> = {
   '0.36': '0.36.4',
 }
 
-/** Returns the latest patch version that is known to exist in the minor version of a chart. */
-export const getLatestPatchVersion = ({
-  minor,
-  chartVersion,
-}: Pick<Catalog, 'minor' | 'chartVersion'>): string => latestPatchVersionsByMinor[minor] ?? chartVersion
+/** Unlike `findNewestPatch`, this also counts a release of which we only know that it exists. */
+export function getLatestPatchVersion({ chartVersion }: Pick<Catalog, 'chartVersion'>): string {
+  const minor = toMinor(chartVersion)
+  const newestVersion = findNewestPatch(minor) ?? chartVersion
+  const reportedVersion = latestPatchVersionsByMinor[minor] ?? chartVersion
+  const isHeldBack = listFinalReleases(minor).some(
+    ({ version, heldBack }) => heldBack && version === reportedVersion,
+  )
+  return [newestVersion, ...(isHeldBack ? [] : [reportedVersion])].reduce(
+    (latest, version) => (isLaterPatchOfSameMinor(version, latest) ? version : latest),
+    chartVersion,
+  )
+}

@@ -2,6 +2,7 @@ import { compareMinors, toMinor } from '../../text/formats/minor.ts'
 import type { ChartMinorFacts } from '../releases/listed-chart.ts'
 import facts from './support.json'
 import { findListedChart, getListedCharts } from '../releases/chart-source.ts'
+import { findNewestPatch } from '../releases/newest-patch.ts'
 
 // Tells how long each minor version of vCluster is supported, and which version to recommend.
 
@@ -16,6 +17,11 @@ function collectFactsByMinor(): Readonly<Record<string, ChartMinorFacts>> {
       factsByMinor[minor] = { ...builtInFactsByMinor[minor], ...support }
   }
   return factsByMinor
+}
+
+/** Leaves out the minor versions whose releases are all held back. */
+function collectAdvisableFacts(): Readonly<Record<string, ChartMinorFacts>> {
+  return Object.fromEntries(Object.entries(collectFactsByMinor()).filter(([minor]) => findNewestPatch(minor)))
 }
 
 function findFacts(chartId: string, factsByMinor = collectFactsByMinor()): ChartMinorFacts | undefined {
@@ -94,7 +100,7 @@ export interface VersionAdvice {
  */
 export function adviseVersion(
   context: SupportContext,
-  { isNewCluster = true, factsByMinor = collectFactsByMinor() }: AdviceOptions = {},
+  { isNewCluster = true, factsByMinor = collectAdvisableFacts() }: AdviceOptions = {},
 ): VersionAdvice {
   const possibleAdvice: VersionAdvice[] = []
   for (const [minor, minorFacts] of Object.entries(factsByMinor)) {

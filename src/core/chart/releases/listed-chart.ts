@@ -39,7 +39,8 @@ export interface ListedChart {
   readonly heldBack?: true
 }
 
-const versionPattern = /^\d+\.\d+\.\d+(?:-[\w.-]+)?$/
+/** Most comparisons read only the minor number, so a 1.x can only be opened like a fork. */
+const versionPattern = /^0\.\d+\.\d+(?:-[\w.-]+)?$/
 const fileNamePattern = /^[\w.+-]+\.tgz$/
 const minorPattern = /^\d+\.\d+$/
 const imagePattern = /^\w[\w./:@+-]*$/

@@ -4,7 +4,7 @@ import { getLatestPatchCatalog, type Catalog } from '../../chart/catalog/catalog
 import { type Migration, migrateValues } from '../../chart/catalog/migrate.ts'
 import type { LoadedChart } from '../../chart/render-config.ts'
 import type { Edit } from '../../config.ts'
-import { isMinorAtLeast, toMinor } from '../../text/formats/minor.ts'
+import { isMinorAtLeast, toMinor, isLaterPatchOfSameMinor } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
@@ -156,7 +156,7 @@ function listUpgradeDrafts(
     const migration = migrateOlderOverrides(runningRelease.overrides, chart.catalog)
     return { chart, release: charts.render(chart, migration.values) }
   }
-  const { runningChart, intermediateCharts } = charts.targetChart
+  const { runningChart, runningPatchChart, intermediateCharts } = charts.targetChart
   const minorDrafts = (intermediateCharts ?? []).map(createDraft)
   // We know the patch releases only of an official running chart, not of a chart package that the user has
   // loaded.
@@ -170,7 +170,13 @@ function listUpgradeDrafts(
     ({ name }) => name === 'distro-converted-late',
   )
   if (!needsEtcdPatch && !wouldConvertK3sTooLate) return minorDrafts
-  const patchDraft = createDraft({ ...runningChart, catalog: getLatestPatchCatalog(runningChart.catalog) })
+  const patchChart = runningPatchChart ?? {
+    ...runningChart,
+    catalog: getLatestPatchCatalog(runningChart.catalog),
+  }
+  const { catalog: runningCatalog } = runningRelease
+  const wouldDowngrade = isLaterPatchOfSameMinor(runningCatalog.chartVersion, patchChart.catalog.chartVersion)
+  const patchDraft = createDraft(wouldDowngrade ? { ...runningChart, catalog: runningCatalog } : patchChart)
   return [{ ...patchDraft, isEtcdPatch: needsEtcdPatch }, ...minorDrafts]
 }
 

@@ -152,7 +152,7 @@ export function findMatchingChart(
   { chart }: Pick<PlanInput, 'chart'>,
   { catalog }: RenderedRelease,
 ): LoadedChart {
-  const olderCharts = [chart.runningChart, ...(chart.intermediateCharts ?? [])]
+  const olderCharts = [chart.runningChart, chart.runningPatchChart, ...(chart.intermediateCharts ?? [])]
   const olderChart = olderCharts.find((candidate) => candidate?.catalog.minor === catalog.minor)
   // A loaded chart serves a whole minor version, such as 0.36. The catalog of the state selects the exact
   // version, such as 0.36.1.

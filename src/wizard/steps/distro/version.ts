@@ -10,6 +10,7 @@ import {
   toSetOrUnsetEdit,
   type Config,
   type Edit,
+  toMinor,
 } from '../../../core/index.ts'
 import { findAccessMethod } from '../access/methods.ts'
 import { readDistroId, distros } from '../../form/conditions.ts'
@@ -20,6 +21,7 @@ import type { ActionEnvironment, Question } from '../../actions/question-input.t
 import { listSavedAnswers, rewriteSavedValues } from '../../actions/saved-answers.ts'
 import { internalOnlyAccessAnswer, buildAccessMethodEdits } from '../access/access-question.ts'
 import type { FormState } from '../../form/step.ts'
+import { chooseChartId } from '../../../core/chart/releases/resolve-version.ts'
 
 // The question that changes the chart version or the distribution, and converts the values accordingly. The
 // two are one question, because k3s and k0s need an older chart. An answer looks like `k3s@0.32`. In this
@@ -105,7 +107,7 @@ export function toDistroVersionAnswer(config: Config, distro: string): string {
 function limitToSupportingChart(chart: string, distro: string): string {
   const lastSupportingChart = findLastSupportingChart(distro)
   if (lastSupportingChart === undefined) return chart
-  return isMinorAtLeast(lastSupportingChart, chart) ? chart : lastSupportingChart
+  return isMinorAtLeast(lastSupportingChart, chart) ? chart : chooseChartId(lastSupportingChart)
 }
 
 /**
@@ -115,7 +117,7 @@ function limitToSupportingChart(chart: string, distro: string): string {
  */
 function wasChartForcedByDistro(config: Config): boolean {
   const currentDistro = readDistroId(config.overrides)
-  if (config.chart !== findLastSupportingChart(currentDistro)) return false
+  if (toMinor(config.chart) !== findLastSupportingChart(currentDistro)) return false
   const [previousAnswer] = parseSavedAnswers(config)
   return previousAnswer !== undefined && previousAnswer.distro !== currentDistro
 }

@@ -1,9 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
-import { resolveVersion } from '../../../chart/releases/resolve-version.ts'
+import { chooseChartId } from '../../../chart/releases/resolve-version.ts'
 import type { Fix } from '../../engine/rule.ts'
 
 export const buildUseChartFix = (minor: string): Fix => ({
   kind: 'confirm',
   title: t`Use vCluster ${minor}`,
-  patch: { chart: resolveVersion(minor).id ?? minor },
+  patch: { chart: chooseChartId(minor) },
 })

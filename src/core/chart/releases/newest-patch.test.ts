@@ -1,0 +1,91 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { chartMinorsNewestFirst, loadCatalog } from '../catalog/catalog.ts'
+import { describeChartDoubt } from '../catalog/seen-releases.ts'
+import { adviseVersion } from '../facts/support.ts'
+import { loadChartOfMinor } from '../load-version.ts'
+import { provideChartSource } from './chart-source.ts'
+import { type ListedChart, parseListedCharts } from './listed-chart.ts'
+import { findBuiltInVersion } from './newest-patch.ts'
+import { listSelectableChartIds, resolveVersion } from './resolve-version.ts'
+import { chooseStartingChart } from './starting-chart.ts'
+import { defaultConfig } from '../../config.ts'
+import { type LoadedChart, renderReleaseForComparison } from '../../derive.ts'
+import { planIntermediateUpgrades } from '../../cluster/changes/intermediate.ts'
+import { type JsonObject } from '../../text/json.ts'
+
+/** Lists releases whose packages cannot be loaded. */
+function listReleases(fieldsByVersion: Record<string, Partial<ListedChart>>) {
+  const listed = parseListedCharts(
+    Object.entries(fieldsByVersion).map(([version, fields]) => ({
+      version,
+      id: `${version}@1`,
+      file: 'a.tgz',
+      verified: '2040-01-01',
+      ...fields,
+    })),
+  )
+  const openPackage = vi.fn<() => Promise<null>>(() => Promise.resolve(null))
+  provideChartSource(() => ({ listed, openPackage }))
+  return openPackage
+}
+
+afterEach(() => provideChartSource(() => undefined))
+
+test.each(chartMinorsNewestFirst)('newest-patch.ts has the version of the catalog of %s', async (minor) => {
+  expect(findBuiltInVersion(minor)).toBe((await loadCatalog(minor))?.chartVersion.replace(/-.*/, ''))
+})
+
+test('a minor version gets its newest working patch release, and an exact version stays', () => {
+  listReleases({
+    '0.35.0': { replacesBuiltIn: true },
+    '0.36.1': {},
+    '0.36.2': {},
+    '0.36.3': { heldBack: true },
+  })
+  const ids = ['0.35', '0.36', '0.36.1', '0.36.3'].map((version) => resolveVersion(version).id)
+  expect(ids).toEqual(['0.35', '0.36.2@1', '0.36.1@1', '0.36.3@1'])
+  expect(listSelectableChartIds().join(' ')).toContain('0.36.3@1 0.36.2@1 0.35 ')
+})
+
+test('a minor version that is held back is offered, but neither chosen nor advised', () => {
+  const support = { released: '2040-01-01', endOfSupport: '2040-04-01', endOfLife: '2040-07-01' }
+  listReleases({ '0.98.0': { support }, '0.99.0': { support, heldBack: true }, '1.0.0': { support } })
+  expect(listSelectableChartIds()[0]).toBe('0.99.0@1')
+  expect(chooseStartingChart('2040-02-01')).toBe('0.98.0@1')
+  expect(adviseVersion({ today: '2040-02-01' }).minor).toBe('0.98')
+})
+
+test('a patch release with an unchanged chart needs no download', async () => {
+  const openPackage = listReleases({ '0.36.2': {} })
+  const catalog = await loadCatalog('0.36.2@1')
+  expect(catalog).toMatchObject({ chartVersion: '0.36.2', isPackageMissing: false })
+  expect(openPackage).not.toHaveBeenCalled()
+})
+
+test('the built-in chart stands in for a package that cannot be loaded, and keeps its ID', async () => {
+  listReleases({ '0.36.1': { replacesBuiltIn: true } })
+  const catalog = await loadCatalog('0.36.1@1')
+  expect(catalog?.minor).toBe('0.36.1@1')
+  expect(catalog && describeChartDoubt(catalog)).toContain('could not be loaded')
+})
+
+test('a chart is called reconstructed until it has been compared with its package', async () => {
+  const catalog = await loadCatalog('0.37')
+  expect(catalog && describeChartDoubt(catalog)).toContain('reconstructed')
+  listReleases({ '0.37.7': {} })
+  expect(catalog && describeChartDoubt(catalog)).toBeNull()
+})
+
+test('an upgrade from an old package gets the patch release that etcd needs', async () => {
+  listReleases({ '0.28.0': { replacesBuiltIn: true } })
+  const chart = await loadChartOfMinor('0.29', '0.28.0@1')
+  if (!chart?.runningChart) throw new Error('no chart')
+  const overrides = { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } }
+  const render = (loadedChart: LoadedChart, values: JsonObject = overrides) =>
+    renderReleaseForComparison({ ...defaultConfig, overrides: values }, loadedChart)
+  const upgrades = planIntermediateUpgrades(render(chart.runningChart), render(chart), {
+    targetChart: chart,
+    render,
+  })
+  expect(upgrades.map(({ to }) => to.catalog.chartVersion)).toEqual(['0.28.2'])
+})
