@@ -31,6 +31,22 @@ test('reads the support dates from the documentation', () => {
   expect(() => readSupportDates('')).toThrow('no support dates')
 })
 
+test.each([
+  { name: 'v0.39 (LTS)', end: '2028 Apr 09', note: '' },
+  { name: 'v0.39<sup>Extended</sup>', end: '2028 Apr 09', note: '' },
+  { name: 'v0.40 <Badge />', end: '2028 Apr 09', note: '' },
+  { name: 'v0.39', end: '2028 Apr 09 (Platform only)', note: '' },
+  { name: 'v0.39', end: '2028 Apr 09', note: 'LTS' },
+])('the row $name, $end, $note sets no ordinary support', ({ name, end, note }) => {
+  const qualified = row(name, '2027 Jan 9', end, '2028 Jul 09', note)
+  expect(readSupportDates(qualified + table + qualified)).toEqual(readSupportDates(table))
+})
+
+test('reads the earlier formats of support dates', () => {
+  const earlier = row('<b>v0.39</b>', 'January 9, 2027', 'April 9, 2027*', '2027-Jul-09')
+  expect(readSupportDates(earlier).get('0.39')).toEqual(readSupportDates(table).get('0.39'))
+})
+
 test('adds a new minor version, and keeps what only a person knows', () => {
   const old = {
     released: 'a',

@@ -33,20 +33,32 @@ type Dates = Pick<ChartMinorFacts, 'released' | 'endOfSupport' | 'endOfLife'>
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
-/** A date of the vCluster documentation: `2026 Jul 22`. */
+/** The documentation has used `2026 Jul 22`, `2026-Jul-22` and `July 22, 2026`. A star marks a footnote. */
+const datePatterns = [
+  /^(?<year>\d{4})[ -](?<month>\w{3})[a-z]*[ -](?<day>\d\d?)[ *]*$/,
+  /^(?<month>\w{3})[a-z]* (?<day>\d\d?), (?<year>\d{4})[ *]*$/,
+]
+
 function isoDate(text: string): string | null {
-  const [, year = '', month = '', day = ''] = /(\d{4}) (\w{3}) (\d{1,2})/.exec(text) ?? []
+  const match = datePatterns.map((pattern) => pattern.exec(text)).find(Boolean)
+  const { year = '', month = '', day = '' } = match?.groups ?? {}
   const index = months.indexOf(month)
   return index < 0 ? null : `${year}-${String(index + 1).padStart(2, '0')}-${day.padStart(2, '0')}`
 }
 
-/** The support dates by minor version, from the HTML table in the vCluster documentation. */
+/**
+ * The dates of ordinary support by minor version, from the HTML table in the vCluster documentation. A row
+ * with a qualifier, such as `v0.37 (LTS)`, is left out, because its dates apply only to some users.
+ */
 export function readSupportDates(text: string): ReadonlyMap<string, Dates> {
-  const rows = [...text.matchAll(/<tr>([\s\S]*?)<\/tr>/g)].flatMap(([, row = '']) => {
-    const [name = '', ...cells] = [...row.matchAll(/<td[^>]*>([\s\S]*?)<\/td>/g)].map(([, cell = '']) => cell)
-    const minor = /^\s*v(\d+\.\d+)\b/.exec(name)?.[1]
+  const rows = [...text.matchAll(/<tr\b[^>]*>([\s\S]*?)<\/tr>/g)].flatMap(([, row = '']) => {
+    // Other tags stay, because a badge may be a qualifier.
+    const [name = '', ...cells] = [...row.matchAll(/<td[^>]*>([\s\S]*?)<\/td>/g)].map(([, cell = '']) =>
+      cell.replaceAll(/<\/?(?:a|b|strong|sup)\b[^>]*>/g, '').trim(),
+    )
+    const minor = /^v(\d+\.\d+)$/.exec(name)?.[1]
     const [released, endOfSupport, endOfLife] = cells.map(isoDate)
-    return minor && released && endOfSupport && endOfLife
+    return minor && released && endOfSupport && endOfLife && !/\bLTS\b/.test(row)
       ? [[minor, { released, endOfSupport, endOfLife }] as const]
       : []
   })

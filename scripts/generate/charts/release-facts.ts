@@ -28,9 +28,12 @@ export async function addReleaseFacts(
     const minor = toMinor(chart.version)
     const dates =
       datesByMinor?.get(minor) ??
+      // Before the listed dates, which version 1.6 may have taken from an LTS row.
+      (datesByMinor && builtInFactsByMinor[minor]) ??
       charts.find((other) => other.support && toMinor(other.version) === minor)?.support
     const support = dates ? { ...builtInFactsByMinor[minor], ...dates } : builtInFactsByMinor[minor]
-    if (datesByMinor && !support) job.warn(`${chart.version}: the documentation has no support dates yet`)
+    if (datesByMinor && !support)
+      job.warn(`${chart.version}: the documentation has no dates of ordinary support`)
     const kubernetesImages =
       chart.kubernetesImages ??
       (await attempt(job, `${chart.version}: no list of Kubernetes images`, () => downloadImages(job, chart)))
