@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { readdirSync } from 'node:fs'
+import { relative } from 'node:path'
 import { expect, test, Wizard } from './page.ts'
 import { serveFolder, type Served, type ServeOptions } from './serve-folder.ts'
 
@@ -15,7 +16,7 @@ const fileCount = readdirSync(dist, { recursive: true, withFileTypes: true }).fi
   (file) =>
     file.isFile() &&
     !['sw.js', 'standard.yaml'].includes(file.name) &&
-    !/(\.vite|charts)$/.test(file.parentPath),
+    !/^(\.vite|charts)\b/.test(relative(dist, file.parentPath)),
 ).length
 
 /**

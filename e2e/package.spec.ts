@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Wizard } from './page.ts'
-import { serveFolder } from './serve-folder.ts'
+import { blankOwnerFiles, serveFolder } from './serve-folder.ts'
 import { spawn, spawnSync } from '../src/testing/child-process.setup.ts'
 
 /** Directory where `npm run package` created the zip. */
@@ -41,7 +41,10 @@ test('the server in the zip needs only Node and serves no files outside its dire
   wizard,
   page,
 }, info) => {
-  const server = spawn(process.execPath, ['serve.mjs', '0'], { cwd: unpack(info.outputPath()) })
+  const cwd = unpack(info.outputPath())
+  mkdirSync(join(cwd, 'charts'), { recursive: true })
+  for (const [file, text] of blankOwnerFiles) writeFileSync(join(cwd, file), text)
+  const server = spawn(process.execPath, ['serve.mjs', '0'], { cwd })
   try {
     const line = await new Promise<string>((resolve) =>
       server.stdout.once('data', (data) => resolve(String(data))),

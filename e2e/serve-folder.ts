@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { extname, join, normalize } from 'node:path'
+import { extname, join, posix } from 'node:path'
 
 const types: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -14,6 +14,12 @@ const types: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 }
 
+/** The files that the owner of a site may replace, as they are without team rules and charts. */
+export const blankOwnerFiles: ReadonlyMap<string, string> = new Map([
+  ['/standard.yaml', '# No team rules\n'],
+  ['/charts/index.json', '[]\n'],
+])
+
 export interface Served {
   /** URL of the site with a trailing slash. */
   readonly url: string
@@ -24,6 +30,8 @@ export interface Served {
 export interface ServeOptions {
   /** Default: any free port. */
   readonly port?: number
+  /** By default, the folder's team rules and charts are hidden, so that they cannot affect a test. */
+  readonly showsOwnerFiles?: boolean
   /** Modifies files, to simulate a new build. */
   readonly change?: (file: string, body: Buffer) => Buffer | string
 }
@@ -32,18 +40,28 @@ export interface ServeOptions {
 export async function serveFolder(
   folder: string,
   path: string,
-  { port: wanted = 0, change = (_file, body) => body }: ServeOptions = {},
+  { port: wanted = 0, showsOwnerFiles = false, change = (_file, body) => body }: ServeOptions = {},
 ): Promise<Served> {
+  function readBody(file: string): Buffer | null {
+    if (!showsOwnerFiles) {
+      const blank = blankOwnerFiles.get(file)
+      if (blank) return Buffer.from(blank)
+      if (file.startsWith('/charts/')) return null
+    }
+    const isFile = statSync(join(folder, file), { throwIfNoEntry: false })?.isFile()
+    return isFile ? readFileSync(join(folder, file)) : null
+  }
   const server: Server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost')
-    const inside = pathname.startsWith(path) ? normalize(`/${pathname.slice(path.length)}`) : null
+    const inside = pathname.startsWith(path) ? posix.normalize(`/${pathname.slice(path.length)}`) : null
     const file = inside === '/' ? '/index.html' : inside
-    if (file === null || !statSync(join(folder, file), { throwIfNoEntry: false })?.isFile()) {
+    const body = file && readBody(file)
+    if (!body) {
       response.writeHead(404).end()
       return
     }
     response.writeHead(200, { 'content-type': types[extname(file)] ?? 'text/plain; charset=utf-8' })
-    response.end(change(file.slice(1), readFileSync(join(folder, file))))
+    response.end(change(file.slice(1), body))
   })
   await new Promise<void>((resolve) => server.listen(wanted, 'localhost', resolve))
   const { port } = server.address() as AddressInfo
