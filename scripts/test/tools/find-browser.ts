@@ -2,7 +2,8 @@ import { chromium } from '@playwright/test'
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 
-const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
+/** Chrome comes first, because `chromium` is a development build on GitHub's runners. */
+const names = ['google-chrome-stable', 'google-chrome', 'chromium', 'chromium-browser']
 const places = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
