@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import { helmVersion, renderWithHelm } from '../test/helm-check/renderings.ts'
-import { attempt, type Job } from './charts/job.ts'
+import { attempt, type Job, toLine } from './charts/job.ts'
 import { writeNews } from './charts/news.ts'
 import { copyPublishedCharts } from './charts/published-charts.ts'
 import { storeCharts } from './charts/store-charts.ts'
@@ -12,7 +12,7 @@ import { storeCharts } from './charts/store-charts.ts'
  *   --site URL     first copies the charts of the published site
  *   --repo URL     adds the releases of this repository that we render like `helm` from the PATH (or HELM)
  *   --sources URL  has the files of vCluster's repositories, for images and support dates
- *   --news FILE    adds the new versions to the checkout, and writes the output of `add-version` to the file
+ *   --news FILE    adds the new versions to the checkout, and writes the text of a pull request to the file
  */
 
 const { site, repo, out, news, sources } = parseArgs({
@@ -29,9 +29,6 @@ if (!out || !(repo ?? site))
 
 /** Leaves time for `--news` within the limit of the step in deploy.yml. */
 const checkingMs = 5 * 60_000
-
-// One line each, because GitHub would read a line of a chart's output that starts with `::` as a command.
-const toLine = (text: string): string => text.replaceAll(/[\s\p{Cc}]+/gu, ' ').slice(0, 600)
 
 if (site) console.log(`${await copyPublishedCharts(site, out)} charts kept from ${site}`)
 if (repo) {
@@ -54,9 +51,10 @@ if (repo) {
     return version
   })
   if (helm) {
-    const charts = await storeCharts(job)
+    const result = await storeCharts(job)
+    const { charts } = result
     const offered = charts.filter(({ verified }) => verified).map(({ version }) => version)
     console.log(`${charts.length} charts stored. Offered: ${offered.join(', ') || 'none'}`)
-    if (news) await writeNews(job, charts, news)
+    if (news) await writeNews(job, result, news)
   }
 }

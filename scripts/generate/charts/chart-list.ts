@@ -9,8 +9,10 @@ import { compareVersions, parseVersion } from '../../../src/core/text/go/semver.
 export interface StoredChart extends ListedChart {
   /** The SHA-256 of the file, as repositories list it. */
   readonly digest?: string | undefined
-  /** Identifies the sources of ours for which `verified` and `replacesBuiltIn` hold. */
+  /** Identifies the sources of ours for which `verified`, `replacesBuiltIn` and `heldBack` hold. */
   readonly engine?: string | undefined
+  /** For the daily pull request, because an earlier run may have checked the release. */
+  readonly heldBackReason?: string | undefined
 }
 
 export const maxChartBytes = 5 * 1024 ** 2
@@ -18,14 +20,24 @@ export const maxChartBytes = 5 * 1024 ** 2
 export const computeDigest = (data: Uint8Array | string): string =>
   createHash('sha256').update(data).digest('hex')
 
-const listSchema = z.array(z.looseObject({ digest: z.string().optional(), engine: z.string().optional() }))
+const listSchema = z.array(
+  z.looseObject({
+    digest: z.string().optional(),
+    engine: z.string().optional(),
+    heldBackReason: z.string().optional(),
+  }),
+)
 
 /** @throws for an invalid entry, because leaving it out would drop it for good */
 export function parseList(text: string): readonly StoredChart[] {
   return listSchema.parse(JSON.parse(text)).map((entry) => {
     const [chart] = parseListedCharts([entry])
     if (!chart) throw new Error(`index.json has an invalid entry: ${JSON.stringify(entry)}`)
-    return Object.assign(chart, { digest: entry.digest, engine: entry.engine })
+    return Object.assign(chart, {
+      digest: entry.digest,
+      engine: entry.engine,
+      heldBackReason: entry.heldBackReason,
+    })
   })
 }
 

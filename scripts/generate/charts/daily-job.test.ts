@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { loadCatalog } from '../../../src/core/chart/catalog/catalog.ts'
+import { builtInFactsByMinor } from '../../../src/core/chart/facts/support.ts'
 import { type ChartTexts, packedFiles, small } from '../../../src/core/chart/package/charts.fixture.ts'
 import { openChartPackage } from '../../../src/core/chart/package/open-package.ts'
 import { resolveVersion } from '../../../src/core/chart/releases/resolve-version.ts'
@@ -10,8 +11,8 @@ import { renderHere, renderWithHelm } from '../../test/helm-check/renderings.ts'
 import type { Files } from '../../workflows/rehearsal/serve-files.ts'
 import { readList, writeList } from './chart-list.ts'
 import type { Job } from './job.ts'
-import { buildNextChart, nextVersion } from './next-minor.fixture.ts'
-import { buildRepository, runDailyJob } from './repository.fixture.ts'
+import { buildNextChart, nextVersion, renameKey } from './next-minor.fixture.ts'
+import { buildRepository, runDailyJob, supportTablePath } from './repository.fixture.ts'
 import { compareWithBuiltIn } from './verify.ts'
 
 const today = '2027-12-01'
@@ -55,7 +56,7 @@ test('a package that differs from Helm is not listed, and the others get dates a
 })
 
 test('a package that rejects its defaults is not listed, although Helm agrees', async () => {
-  expect(await run(await publish(['0.99.0'], { 'templates/no.yaml': '{{ fail "no" }}' }))).toEqual({
+  expect(await run(await publish(['0.99.0'], { 'templates/no.yaml': '{{ fail "no" }}' }))).toMatchObject({
     charts: [],
     warnings: [expect.stringContaining('cannot render its defaults')],
   })
@@ -84,7 +85,7 @@ test.each([
 
 test('a listed package keeps its entry while all servers are down, and after the repository drops it', async () => {
   const { charts } = await run(await publish(['0.99.0']))
-  expect(await run({ '/repository/index.yaml': 503 })).toEqual({
+  expect(await run({ '/repository/index.yaml': 503 })).toMatchObject({
     charts,
     warnings: [expect.stringContaining('503'), expect.stringContaining('support dates')],
   })
@@ -98,7 +99,10 @@ test.each([{ key: 'digest' }, { key: 'nothing' }])(
     const files = await publish(['0.99.0'], { 'README.md': 'Again' })
     files['/repository/index.yaml'] = String(files['/repository/index.yaml']).replace('digest', key)
     const { charts } = await run(files)
-    expect(charts).toEqual([expect.objectContaining({ verified: today }), { ...old, verified: undefined }])
+    expect(charts).toEqual([
+      expect.objectContaining({ verified: today }),
+      { ...old, verified: undefined, heldBack: undefined, heldBackReason: undefined },
+    ])
     for (const { id, file } of charts)
       expect((await openChartPackage(readFileSync(join(folder, file)), 0)).catalog.minor).toBe(id)
   },
@@ -137,6 +141,38 @@ test('a missing image list is reported, and added by the next run', async () => 
   expect(warnings).toEqual([expect.stringMatching(/^0.99.0: no list of Kubernetes images: .* 404/)])
   expect((await run(files)).charts[0]?.kubernetesImages).toBeDefined()
 })
+
+test('the dates of an LTS row are replaced, although the published list has them', async () => {
+  const files = await publish(['0.37.0', '0.99.0'])
+  expect((await run(files)).charts[1]?.support?.released).toBe(today)
+  files[supportTablePath] = String(files[supportTablePath]).replace('v0.37', 'v0.37 (LTS)')
+  expect((await run(files)).charts[1]?.support).toEqual(builtInFactsByMinor['0.37'])
+})
+
+test('a major version and a function that only Helm has are reported as limits of the wizard', async () => {
+  const files = await publish(['1.0.0', '0.99.0'], { 'templates/new.yaml': '{{ toNewFormat . }}' })
+  expect((await run(files, { renderWithHelm: () => ({ ok: true, docs: [] }) })).problems).toEqual([
+    { version: '1.0.0', state: 'refused', reason: expect.stringContaining('major version') },
+    {
+      version: '0.99.0',
+      state: 'refused',
+      reason: expect.stringMatching(/the wizard cannot: .*toNewFormat/),
+    },
+  ])
+})
+
+test('a held-back release is offered, and reported by every run until it works', async () => {
+  const files = await buildRepository(
+    { [nextVersion]: renameKey(buildNextChart(), 'highAvailability') },
+    today,
+  )
+  await run(files)
+  expect(await run(files)).toMatchObject({
+    charts: [{ verified: today, heldBack: true }],
+    problems: [{ state: 'held back', reason: expect.stringContaining('statefulSet.highAvailability') }],
+  })
+  expect((await run(await buildRepository({ [nextVersion]: buildNextChart() }, today))).problems).toEqual([])
+}, 300_000)
 
 test.runIf(process.env['HELM'])(
   'real Helm confirms the made-up chart, but not one that prints how Helm was built',

@@ -13,6 +13,19 @@ export interface Job {
   readonly warn: (text: string) => void
 }
 
+/** Why the wizard does not choose a release, or the site does not offer it. */
+export interface Problem {
+  readonly version: string
+  readonly state: 'held back' | 'refused' | 'not checked'
+  readonly reason: string
+}
+
+/** GitHub would read a further line of a chart's output that starts with `::` as a command. */
+export const toLine = (text: string): string => text.replaceAll(/[\s\p{Cc}]+/gu, ' ').slice(0, 600)
+
+export const describeError = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error)
+
 /** Turns a failure into a warning, so that it does not keep the other charts from being published. */
 export async function attempt<T>(
   job: Job,
@@ -22,7 +35,7 @@ export async function attempt<T>(
   try {
     return await run()
   } catch (error) {
-    job.warn(`${effect}: ${error instanceof Error ? error.message : String(error)}`)
+    job.warn(`${effect}: ${describeError(error)}`)
     return undefined
   }
 }

@@ -7,7 +7,9 @@ import { toMinor } from '../../../src/core/text/formats/minor.ts'
 import { compareVersions, parseVersion } from '../../../src/core/text/go/semver.ts'
 import type { StoredChart } from './chart-list.ts'
 import { attempt, type Job } from './job.ts'
+import { formatNews, type Proposal } from './news-text.ts'
 import { downloadSupportTable } from './release-facts.ts'
+import type { StoreResult } from './store-charts.ts'
 
 /** Building versions in is optional, so without a limit every release would make the run longer. */
 const maxProposals = 5
@@ -25,18 +27,24 @@ export async function selectNews(charts: readonly StoredChart[]): Promise<readon
 }
 
 /** Adds the new versions to the checkout one by one, because each builds on the previous one. */
-export async function writeNews(job: Job, charts: readonly StoredChart[], file: string): Promise<void> {
-  const news = await selectNews(charts)
+export async function writeNews(job: Job, result: StoreResult, file: string): Promise<void> {
+  mkdirSync(dirname(file), { recursive: true })
+  // First, so that the owner hears of them even if `add-version` runs out of time.
+  if (result.problems.length > 0) writeFileSync(file, formatNews(result, []))
+  const news = await selectNews(result.charts)
   if (news.length === 0) return
   const supportTable = await attempt(job, 'The pull request lacks support dates', () =>
     downloadSupportTable(job),
   )
-  const reports = news.map((chart) => runAddVersion(job, chart, supportTable))
-  mkdirSync(dirname(file), { recursive: true })
-  writeFileSync(file, `${reports.join('\n')}\nCONTRIBUTING.md describes the next steps.\n`)
+  const proposals = news.map((chart) => runAddVersion(job, chart, supportTable))
+  writeFileSync(file, formatNews(result, proposals))
 }
 
-function runAddVersion(job: Job, { file, version, kubernetesImages }: StoredChart, support?: string): string {
+function runAddVersion(
+  job: Job,
+  { file, version, kubernetesImages }: StoredChart,
+  support?: string,
+): Proposal {
   const folder = mkdtempSync(join(tmpdir(), 'facts-'))
   const args = ['--import', 'tsx', join(import.meta.dirname, '../add-version.ts'), join(job.folder, file)]
   const kubernetes = kubernetesImages && JSON.stringify(kubernetesImages)
@@ -47,6 +55,7 @@ function runAddVersion(job: Job, { file, version, kubernetesImages }: StoredChar
   }
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   rmSync(folder, { recursive: true })
-  // GitHub allows 65,536 characters in the text of a pull request.
-  return `## ${version}\n\n\`\`\`\n${(stdout + stderr).slice(0, 60_000 / maxProposals)}\n\`\`\`\n`
+  const output = stderr + stdout
+  for (const line of output.split('\n')) job.log(`${version}: ${line}`)
+  return { version, output }
 }

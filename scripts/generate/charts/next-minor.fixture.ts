@@ -125,6 +125,10 @@ const courageSchema = {
   },
 }
 
+/** Moves a setting in the defaults, the schema and the templates, wherever it has this key. */
+export const renameKey = (chart: ChartTexts, key: string): ChartTexts =>
+  Object.fromEntries(Object.entries(chart).map(([name, text]) => [name, text.replaceAll(key, `${key}V2`)]))
+
 export function buildNextChart(version = nextVersion): ChartTexts {
   // Playwright cannot import JSON the way `loadCatalog` does.
   const file = new URL(`../../../src/core/chart/catalog/facts/${newestMinor}.json`, import.meta.url)

@@ -11,6 +11,8 @@ import { computeDigest } from './chart-list.ts'
 import type { Job } from './job.ts'
 import { storeCharts } from './store-charts.ts'
 
+export const supportTablePath = '/sources/vcluster-docs/main/docs/_partials/vcluster_supported_versions.mdx'
+
 /** The files of a Helm repository at `/repository`, and of the images and support dates at `/sources`. */
 export async function buildRepository(
   chartsByVersion: Readonly<Record<string, ChartTexts>>,
@@ -34,7 +36,7 @@ export async function buildRepository(
   return {
     ...files,
     '/repository/index.yaml': JSON.stringify({ entries: { vcluster: releases } }),
-    '/sources/vcluster-docs/main/docs/_partials/vcluster_supported_versions.mdx': releases
+    [supportTablePath]: releases
       .map(({ version }) => `<tr><td>v${toMinor(version)}</td>${dates.join('')}</tr>`)
       .join('\n'),
   }
@@ -65,7 +67,7 @@ function packForHelm(texts: ChartTexts): Uint8Array {
 export async function runDailyJob(files: Files, options: Pick<Job, 'folder' | 'today'> & Partial<Job>) {
   const address = await serveFiles(files)
   const warnings: string[] = []
-  const charts = await storeCharts({
+  const result = await storeCharts({
     repo: `${address}/repository`,
     sources: `${address}/sources`,
     hasTime: () => true,
@@ -74,5 +76,5 @@ export async function runDailyJob(files: Files, options: Pick<Job, 'folder' | 't
     warn: (text) => warnings.push(text),
     ...options,
   })
-  return { charts, warnings }
+  return { ...result, warnings }
 }

@@ -7,6 +7,7 @@ import { describeFirstJsonDifference } from '../../../src/core/chart/corpus/comp
 import { loadChartOfMinor } from '../../../src/core/chart/load-version.ts'
 import type { OpenedChartPackage } from '../../../src/core/chart/package/open-package.ts'
 import { provideChartSource } from '../../../src/core/chart/releases/chart-source.ts'
+import type { LoadedChart } from '../../../src/core/chart/render-config.ts'
 import { renderValues } from '../../../src/core/chart/render-values.ts'
 import { defaultConfig, defaultKubeVersion } from '../../../src/core/config.ts'
 import { toMinor } from '../../../src/core/text/formats/minor.ts'
@@ -23,7 +24,7 @@ import type { Job } from './job.ts'
 /** Each of the recorded values costs a start of Helm. */
 const sampleSize = 12
 
-const defaults: Input = {
+export const defaults: Input = {
   id: 'chart defaults',
   release: defaultConfig.release,
   kubeVersion: `${defaultKubeVersion}.0`,
@@ -32,12 +33,7 @@ const defaults: Input = {
 
 /** A hash of the sources that decide the result of the comparisons. */
 export function identifyEngine(): string {
-  const digests = [
-    'src/core/chart',
-    'src/core/text',
-    'src/wizard/steps/start',
-    'scripts/generate/charts',
-  ].flatMap((path) => {
+  const digests = ['src/core', 'src/wizard', 'scripts/generate/charts'].flatMap((path) => {
     const folder = join(import.meta.dirname, '../../..', path)
     return readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((name) => /(?<!\.test)\.(?:ts|json|gz)$/.test(name))
@@ -46,27 +42,41 @@ export function identifyEngine(): string {
   return computeDigest(digests.toSorted((a, b) => (a < b ? -1 : 1)).join('')).slice(0, 12)
 }
 
-/** Returns why a package must not be offered, or null. @throws if Helm cannot be run */
-export async function compareWithHelm(
+/** Gives `check` a function that renders the package with Helm, which needs it as a file. */
+export async function runWithHelm<T>(
   job: Job,
   opened: OpenedChartPackage,
   data: Uint8Array,
-): Promise<string | null> {
-  const rendering = renderHere(opened, defaults)
-  if (!rendering.ok) return `we cannot render its defaults: ${rendering.error}`
-  if (rendering.docs.length === 0) return 'its defaults render no objects'
+  check: (opened: OpenedChartPackage, renderWithHelm: Render) => Promise<T>,
+): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'chart-'))
   try {
     const file = join(folder, 'chart.tgz')
     writeFileSync(file, data)
-    return findDifference(
-      [...(await listStartingPoints(opened)), ...sampleRecordedValues(opened)],
-      (input) => renderHere(opened, input),
-      (input) => job.renderWithHelm(file, opened, input),
-    )
+    return await check(opened, (input) => job.renderWithHelm(file, opened, input))
   } finally {
     rmSync(folder, { recursive: true })
   }
+}
+
+/** Returns why a package must not be offered, or null. @throws if Helm cannot be run */
+export async function compareWithHelm(
+  opened: OpenedChartPackage,
+  renderWithHelm: Render,
+): Promise<string | null> {
+  const rendering = renderHere(opened, defaults)
+  if (!rendering.ok) {
+    const wanted = renderWithHelm(defaults)
+    return wanted.ok
+      ? `Helm renders its defaults, but the wizard cannot: ${rendering.error}`
+      : `Helm cannot render its defaults: ${wanted.error}`
+  }
+  if (rendering.docs.length === 0) return 'its defaults render no objects'
+  return findDifference(
+    [...(await listStartingPoints(opened)), ...sampleRecordedValues(opened)],
+    (input) => renderHere(opened, input),
+    renderWithHelm,
+  )
 }
 
 /**
@@ -90,13 +100,20 @@ export async function compareWithBuiltIn(opened: OpenedChartPackage): Promise<st
   )
 }
 
+/** Loads a package as the page would. With `verified`, a built-in chart could stand in for it. */
+export async function loadAsListed(opened: OpenedChartPackage): Promise<LoadedChart> {
+  const listed = [{ version: opened.version, id: opened.catalog.minor, file: '' }]
+  provideChartSource(() => ({ listed, openPackage: () => Promise.resolve(opened) }))
+  const chart = await loadChartOfMinor(opened.catalog.minor)
+  if (!chart) throw new Error('the wizard cannot load the package')
+  return chart
+}
+
 async function listStartingPoints(opened: OpenedChartPackage): Promise<readonly Input[]> {
   const config = { ...defaultConfig, chart: opened.catalog.minor }
   // As in the page, they leave out the settings that a listed chart has removed. Otherwise both sides would
   // only reject them.
-  const listed = [{ version: opened.version, id: config.chart, file: '' }]
-  provideChartSource(() => ({ listed, openPackage: () => Promise.resolve(opened) }))
-  await loadChartOfMinor(config.chart)
+  await loadAsListed(opened)
   const toInput = (presetId: string): Input => ({
     ...defaults,
     id: `starting point ${presetId}`,
@@ -117,7 +134,7 @@ function sampleRecordedValues(opened: OpenedChartPackage): readonly Input[] {
   })
 }
 
-type Render = (input: Input) => Rendering
+export type Render = (input: Input) => Rendering
 
 function findDifference(inputs: readonly Input[], renderOurs: Render, renderWanted: Render): string | null {
   for (const input of inputs) {
