@@ -4,9 +4,8 @@ on:
   push:
     branches: [main]
   workflow_dispatch:
-  # New charts are offered the day after they appear.
-  schedule:
-    - cron: '17 3 * * *'
+  # By daily.yml, with the event `schedule`.
+  workflow_call:
 
 permissions:
   contents: read
@@ -77,6 +76,8 @@ jobs:
     permissions:
       contents: read
       pages: read
+    outputs:
+      list-hash: ${{ steps.list.outputs.hash }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -111,6 +112,8 @@ jobs:
           path: news
           if-no-files-found: ignore
         continue-on-error: true
+      - id: list
+        run: echo "hash=$(git hash-object --no-filters dist/charts/index.json)" >> "$GITHUB_OUTPUT"
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: dist
@@ -129,7 +132,7 @@ jobs:
       - id: deployment
         uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
 
-  # New charts get a pull request of their own. Its branch is never changed again, so it also keeps the work of maintainers.
+  # New, refused and held-back releases get a pull request. Its branch is never changed again, so it also keeps the work of maintainers.
   news:
     needs: build
     if: github.event_name == 'schedule'
@@ -141,7 +144,7 @@ jobs:
       pull-requests: write
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      # Without new charts, there is no such artifact.
+      # Without news, there is no such artifact.
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: news
@@ -150,3 +153,20 @@ jobs:
       - run: bash scripts/workflows/new-charts.sh propose
         env:
           GH_TOKEN: ${{ github.token }}
+
+  check-site:
+    needs: [build, deploy]
+    if: vars.KEEP_CHARTS != 'false'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: bash scripts/workflows/check-site.sh
+        env:
+          GH_TOKEN: ${{ github.token }}
+          LIST_HASH: ${{ needs.build.outputs.list-hash }}

@@ -1,17 +1,19 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { runGit, runWorkflow } from './rehearsal/run-workflow.ts'
+import { serveFiles } from './rehearsal/serve-files.ts'
 
 // Runs the real deploy.yml and its shell scripts, with an npm that only leaves files.
 const npm = `#!/bin/sh
 case $* in
   test) exit "\${TEST_EXIT:-0}" ;;
-  'run build') mkdir dist ;;
+  'run build') mkdir -p dist/charts && echo [] > dist/charts/index.json ;;
   'run build:release') mkdir -p release && touch release/built && eval "$MEANWHILE" ;;
   'run charts -- --site '*) exit "\${SITE_EXIT:-0}" ;;
-  'run charts '*) mkdir news && echo '## 0.99.0' > news/news.md && echo {} > scripts/template-digests.json ;;
+  'run charts '*) mkdir news && echo "## \${NEWS:-0.99.0}" > news/news.md && echo {} > scripts/template-digests.json ;;
 esac
 `
 const author = ['-c', 'user.name=a', '-c', 'user.email=a@example.com', '-c', 'commit.gpgSign=false']
@@ -21,7 +23,7 @@ const askOrigin = (...args: readonly string[]): string => runGit(join(folder, 'o
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'vcluster-wizard-deploy-'))
   const source = join(folder, 'source')
-  for (const path of ['.github/workflows', 'scripts/workflows'])
+  for (const path of ['.gitignore', '.github/workflows', 'scripts/workflows'])
     cpSync(join(import.meta.dirname, '../..', path), join(source, path), { recursive: true })
   runGit(source, 'init', '--initial-branch=main')
   runGit(source, 'add', '.')
@@ -29,6 +31,7 @@ beforeEach(() => {
   runGit(folder, 'clone', '--bare', source, 'origin')
   mkdirSync(join(folder, 'bin'))
   writeFileSync(join(folder, 'bin/npm'), npm, { mode: 0o755 })
+  writeFileSync(join(folder, 'bin/sleep'), '#!/bin/sh\n', { mode: 0o755 })
   writeFileSync(join(folder, 'bin/gh'), readFileSync(join(import.meta.dirname, 'rehearsal/bin/gh')), {
     mode: 0o755,
   })
@@ -43,18 +46,18 @@ async function deploy(event: string, more: NodeJS.ProcessEnv = {}): Promise<obje
     BASH_ENV: join(folder, 'quiet.sh'),
     GITHUB_REPOSITORY: 'owner/name',
     GH_CALLS: join(folder, 'calls'),
-    GH_SITE: 'unused',
+    GH_SITE: pathToFileURL(join(folder, 'site')).href,
     HELM: 'unused',
     ...more,
   }
   const variables = {
-    'vars.KEEP_CHARTS': '',
+    'vars.KEEP_CHARTS': more['KEEP_CHARTS'] ?? '',
     'vars.CHART_REPOSITORY': 'unused',
     'vars.CHART_SOURCES': 'unused',
   }
   const results = await runWorkflow(
     { folder, env, variables, skipsTests: false },
-    'deploy.yml',
+    event === 'schedule' ? 'daily.yml' : 'deploy.yml',
     event,
     'refs/heads/main',
   )
@@ -117,4 +120,20 @@ test('a refused pull request follows the next day, only once, and with files out
     'workflow run',
   ])
   expect(askOrigin('diff', '--name-only', 'main...new-charts-0.99.0')).toBe('scripts/template-digests.json')
+})
+
+test('each refused release gets one pull request, which changes no files', async () => {
+  for (const version of ['1.0.0', '1.0.0', '1.0.1'])
+    expect(await deploy('schedule', { NEWS: `${version} was refused` })).toMatchObject({ failed: [] })
+  const branches = readFileSync(join(folder, 'calls'), 'utf8').match(/(?<=^pr create --head )\S+/gm)
+  expect(branches?.map((branch) => askOrigin('diff', `main...${branch}`))).toEqual(['', ''])
+})
+
+test.each([
+  { state: 'stale', list: '[{}]' },
+  { state: 'unreadable', list: 403 },
+])('a site that is $state fails the run, unless KEEP_CHARTS is false', async ({ list }) => {
+  const site = { GH_SITE: await serveFiles({ '/charts/index.json': list }) }
+  expect(await deploy('schedule', site)).toMatchObject({ failed: ['check-site'] })
+  expect(await deploy('schedule', { ...site, KEEP_CHARTS: 'false' })).toMatchObject({ failed: [] })
 })

@@ -1,12 +1,17 @@
-import { ok } from 'node:assert/strict'
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { deepEqual, match, ok } from 'node:assert/strict'
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { devNull, tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { small } from '../../src/core/chart/package/charts.fixture.ts'
-import { buildRepository } from '../generate/charts/repository.fixture.ts'
+import { serveFolder } from '../../e2e/serve-folder.ts'
+import { chartMinorsNewestFirst } from '../../src/core/chart/catalog/catalog.ts'
+import { builtInFactsByMinor, supportFactsDate } from '../../src/core/chart/facts/support.ts'
+import { readList } from '../generate/charts/chart-list.ts'
+import { buildNextChart, nextVersion, renameKey } from '../generate/charts/next-minor.fixture.ts'
+import { buildRepository, supportTablePath } from '../generate/charts/repository.fixture.ts'
 import { runGit, runWorkflow, type Stage } from './rehearsal/run-workflow.ts'
 import { type Files, serveFiles } from './rehearsal/serve-files.ts'
+import { visitSite } from './rehearsal/visit-site.ts'
 
 /**
  * `npm run test:workflows`: rehearses the first days of a repository on GitHub, with the last commit.
@@ -25,6 +30,7 @@ const folder = mkdtempSync(join(tmpdir(), 'vcluster-wizard-workflows-'))
 const [origin, site, calls] = [join(folder, 'origin'), join(folder, 'site'), join(folder, 'calls')]
 const files: Files = { '/repository/index.yaml': 503 }
 const address = await serveFiles(files)
+const pages = await serveFolder(site, '/vcluster-wizard/', { showsOwnerFiles: true })
 // The clones must not find the programs of this checkout.
 const path = (process.env['PATH'] ?? '')
   .split(delimiter)
@@ -45,7 +51,7 @@ const stage: Stage = {
     GITHUB_REPOSITORY: 'owner/vcluster-wizard',
     GH_TOKEN: undefined,
     GH_CALLS: calls,
-    GH_SITE: `${address}/vcluster-wizard/`,
+    GH_SITE: pages.url,
   },
 }
 const report: string[] = []
@@ -65,22 +71,63 @@ async function rehearse(title: string, file: string, event: string, ref: string)
   return results.map(({ command }) => command)
 }
 
+const main = 'refs/heads/main'
+
+/** Commits the first example of the manual, as an owner would. */
+function commitTeamRules(): void {
+  const checkout = join(folder, 'owner')
+  runGit(folder, 'clone', '--branch=main', origin, checkout)
+  const rules = /```yaml\n([^`]+)/.exec(readFileSync(join(checkout, 'docs/team-rules.md'), 'utf8'))?.[1]
+  ok(rules, 'The manual has no team rules')
+  writeFileSync(join(checkout, 'public/standard.yaml'), rules)
+  const author = ['-c', 'user.name=Owner', '-c', 'user.email=owner@example.com', '-c', 'commit.gpgSign=false']
+  runGit(checkout, ...author, 'commit', '--all', '--allow-empty', '--message=Add team rules')
+  runGit(checkout, 'push', 'origin', 'main')
+}
+
+async function rehearseNewReleases(): Promise<void> {
+  const [minor = '', longTermMinor = ''] = chartMinorsNewestFirst
+  const [patch, unchangedPatch, longTermPatch] = [`${minor}.98`, `${minor}.99`, `${longTermMinor}.99`]
+  const charts = {
+    ...Object.fromEntries(
+      [longTermPatch, patch, unchangedPatch, '1.0.0'].map((version) => [version, buildNextChart(version)]),
+    ),
+    [nextVersion]: renameKey(buildNextChart(), 'highAvailability'),
+  }
+  // From this day on, the wizard looks for a default among the listed releases.
+  const today = builtInFactsByMinor[minor]?.endOfSupport ?? supportFactsDate
+  Object.assign(files, await buildRepository(charts, today))
+  files[supportTablePath] = String(files[supportTablePath]).replace(`v${longTermMinor}`, '$& (LTS)')
+
+  const daily = await rehearse('The daily run, with new releases', 'daily.yml', 'schedule', main)
+  ok(!daily.includes('npm test'), 'Unchanged sources were tested again')
+  const listed = readList(join(site, 'charts'))
+  const findEntry = (version: string) => listed.find((chart) => chart.verified && chart.version === version)
+  ok(findEntry(nextVersion)?.heldBack, `${nextVersion} was not held back`)
+  deepEqual(findEntry(longTermPatch)?.support, builtInFactsByMinor[longTermMinor])
+
+  const branch = /^pr create --head (\S+)/m.exec(readFileSync(calls, 'utf8'))?.[1]
+  ok(branch, 'No pull request was opened')
+  const proposed = runGit(origin, 'diff', '--name-only', main, branch)
+  ok(proposed.includes('template-digests.json'), 'The pull request lacks the digests of the templates')
+  const text = readFileSync(`${calls}.body`, 'utf8')
+  console.log(text)
+  match(text, /^\*\*What you must do\*\*\s+- 1\.0\.0 was refused.*\n- \S+ was held back/)
+
+  await visitSite(pages.url, today, unchangedPatch)
+  report.push(`  passed: a new visitor starts on ${unchangedPatch}`)
+}
+
 try {
-  const main = 'refs/heads/main'
   runGit(folder, 'init', '--bare', origin)
   runGit(origin, 'fetch', '--depth=1', '--no-tags', join(import.meta.dirname, '../..'), `HEAD:${main}`)
+  commitTeamRules()
 
   await rehearse('The first push, while the chart repository is down', 'deploy.yml', 'push', main)
   ok(existsSync(join(site, 'index.html')), 'The site was not published')
   if (options.site) cpSync(site, options.site, { recursive: true })
 
-  Object.assign(files, await buildRepository({ '0.99.0': small() }, new Date().toISOString()))
-  const daily = await rehearse('The daily run, with a new chart', 'deploy.yml', 'schedule', main)
-  ok(!daily.includes('npm test'), 'Unchanged sources were tested again')
-  ok(existsSync(join(site, 'charts/vcluster-0.99.0.tgz')), 'The new chart was not published')
-  ok(readFileSync(calls, 'utf8').includes('pr create'), 'No pull request was opened')
-  const proposed = runGit(origin, 'diff', '--name-only', main, 'new-charts-0.99.0')
-  ok(proposed.includes('template-digests.json'), 'The pull request lacks the digests of the templates')
+  await rehearseNewReleases()
 
   runGit(origin, 'update-ref', 'refs/tags/v0.0.0', main)
   await rehearse('A tag', 'release.yml', 'push', 'refs/tags/v0.0.0')
@@ -90,5 +137,6 @@ try {
   )
 } finally {
   console.log(report.join('\n'))
+  await pages.stop()
   rmSync(folder, { recursive: true })
 }

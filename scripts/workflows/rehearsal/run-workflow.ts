@@ -1,7 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { load } from 'js-yaml'
 import { type Context, evaluate, interpolate } from './expressions.ts'
@@ -20,7 +20,8 @@ interface Job {
   readonly needs?: string | readonly string[]
   readonly if?: string
   readonly outputs?: Context
-  readonly steps: readonly Step[]
+  readonly uses?: string
+  readonly steps?: readonly Step[]
 }
 
 export interface Stage {
@@ -51,12 +52,15 @@ export async function runWorkflow(
   file: string,
   event: string,
   ref: string,
+  trigger = event,
 ): Promise<readonly Result[]> {
   const origin = join(stage.folder, 'origin')
   const commit = runGit(origin, 'rev-parse', ref)
-  const { jobs } = load(runGit(origin, 'show', `${commit}:.github/workflows/${file}`)) as {
+  const { on, jobs } = load(runGit(origin, 'show', `${commit}:.github/workflows/${file}`)) as {
+    readonly on: object
     readonly jobs: Record<string, Job>
   }
+  if (!(trigger in on)) throw new Error(`${file} does not run on ${trigger}`)
   const run = { ...stage, commit, artifacts: mkdtempSync(join(stage.folder, 'artifacts-')) }
   const context: Context = {
     ...stage.variables,
@@ -71,7 +75,9 @@ export async function runWorkflow(
     if (![job.needs ?? []].flat().every((need) => passed.has(need))) continue
     if (job.if && !evaluate(job.if, context)) continue
     const jobContext = { ...context }
-    const steps = await runJob(run, name, job, jobContext)
+    const steps = job.uses
+      ? await runWorkflow(stage, basename(job.uses), event, ref, 'workflow_call')
+      : await runJob(run, name, job, jobContext)
     results.push(...steps)
     if (steps.every(({ outcome }) => outcome !== 'failed')) passed.add(name)
     for (const [key, value] of Object.entries(job.outputs ?? {}))
@@ -80,7 +86,12 @@ export async function runWorkflow(
   return results
 }
 
-async function runJob(run: Run, job: string, { steps }: Job, context: Context): Promise<readonly Result[]> {
+async function runJob(
+  run: Run,
+  job: string,
+  { steps = [] }: Job,
+  context: Context,
+): Promise<readonly Result[]> {
   const cwd = mkdtempSync(join(run.folder, `${job}-`))
   const results: Result[] = []
   for (const step of steps) {
