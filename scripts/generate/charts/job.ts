@@ -20,8 +20,12 @@ export interface Problem {
   readonly reason: string
 }
 
-/** GitHub would read a further line of a chart's output that starts with `::` as a command. */
-export const toLine = (text: string): string => text.replaceAll(/[\s\p{Cc}]+/gu, ' ').slice(0, 600)
+/** In a chart's output, GitHub would read `##[`, or a line that starts with `::`, as a command. */
+export const toLine = (text: string): string =>
+  text
+    .replaceAll(/[\s\p{Cc}]+/gu, ' ')
+    .replaceAll('##[', '## [')
+    .slice(0, 600)
 
 export const describeError = (error: unknown): string =>
   error instanceof Error ? error.message : String(error)
