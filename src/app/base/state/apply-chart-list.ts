@@ -1,6 +1,5 @@
 import { chooseStartingChart } from '../../../core/chart/releases/starting-chart.ts'
 import { loadCatalog } from '../../../core/index.ts'
-import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { resolveSavedCharts, loadChartList } from '../loading/site-charts.ts'
 import { computeDefaultConfigFields } from '../loading/visitor-defaults.ts'
 import { findUneditedLink } from '../routing/received-link.ts'
@@ -9,10 +8,11 @@ import { isSameConfig } from '../text/describe-config.ts'
 import { dispatchAnswer, replaceStartingConfig } from './dispatch.ts'
 import { initialConfig, setInitialConfig } from './initial-config.ts'
 import { isNewConfig, useRestoredConfigInfo } from './restored-config.ts'
-import { getWizardState } from './store.ts'
+import { getWizardState, loadWarmEngine } from './store.ts'
+import { activateEngine } from './engine.ts'
 
 // The first step is prerendered with the chart that was best on the day of the build. Before the first check,
-// the page moves to the chart that is best today. Saved work and links keep their version.
+// the page moves to the chart that is best today. Saved work and links keep their minor version.
 
 export async function applyChartList(): Promise<void> {
   await loadChartList()
@@ -27,10 +27,11 @@ export async function applyChartList(): Promise<void> {
 async function updateStartingChart(): Promise<void> {
   const chart = chooseStartingChart(getTodayIsoDate())
   if (chart === initialConfig.chart) return
-  discardPrecomputedResults()
   const catalog = await loadCatalog(chart)
   if (!catalog) return
   const fields = await computeDefaultConfigFields({ ...initialConfig, chart })
+  // The prerendered verdict stays with its chart until the new chart can replace both at once.
+  const engine = isNewConfig ? await loadWarmEngine({ ...initialConfig, ...fields }) : null
   const oldConfig = initialConfig
   setInitialConfig({ ...oldConfig, ...fields })
 
@@ -39,8 +40,10 @@ async function updateStartingChart(): Promise<void> {
   if (useRestoredConfigInfo.getState()) {
     // Work that equals the initial config is not saved. A copy is compared with the new one.
     if (isSameConfig(config, oldConfig)) replaceStartingConfig({ ...config }, state.catalog)
-  } else if (isNewConfig && config.chart === oldConfig.chart) {
-    if (isSameConfig(config, oldConfig)) replaceStartingConfig(initialConfig, catalog)
-    else dispatchAnswer('chart', chart)
+  } else if (engine && isNewConfig && isSameConfig(config, oldConfig)) {
+    activateEngine(engine)
+    replaceStartingConfig(initialConfig, catalog)
+  } else if (isNewConfig && config.chart === oldConfig.chart && !config.cluster.previous) {
+    dispatchAnswer('chart', chart)
   }
 }

@@ -25,6 +25,7 @@ export {
   setTeam,
   setTyping,
   loadRulesAndTemplates,
+  loadWarmEngine,
   deriveConfigView,
   type WizardState,
 } from './wizard-state.ts'

@@ -16,6 +16,7 @@ import { setPackageRenderedHandler } from '../loading/offered-charts.ts'
 import { yieldToEventLoop, runTimeSliced, runAfterNextFrame } from '../loading/scheduling.ts'
 import {
   activateEngine,
+  type Engine,
   findMatchingEngine,
   getActiveEngine,
   isChartOfConfig,
@@ -231,6 +232,13 @@ export function loadConfigCharts(config: Config): Promise<SwitchToChart> | null 
   })
 }
 
+/** The browser compiles each rule on its first call, so the first engine is warmed up in short tasks. */
+export async function loadWarmEngine(config: Config): Promise<Engine> {
+  const engine = await loadEngine(config)
+  if (getActiveEngine() === null) await runTimeSliced(engine.warmUpDerive(config, engine.chart))
+  return engine
+}
+
 /** The promise of the last call of `loadRulesAndTemplates`. It stays rejected if loading failed. */
 export let whenRulesLoaded = Promise.resolve()
 
@@ -251,11 +259,8 @@ export function loadRulesAndTemplates(): Promise<void> {
  * function gives up, because that change loads its own engine and derives its own view.
  */
 async function startEngine(): Promise<void> {
-  // 1. Load the engine. The browser compiles each rule on its first call, so the first engine is warmed up in
-  //    short tasks.
-  const engine = await loadEngine(getWizardState().config)
-  const isFirstEngine = getActiveEngine() === null
-  if (isFirstEngine) await runTimeSliced(engine.warmUpDerive(getWizardState().config, engine.chart))
+  // 1. Load the engine.
+  const engine = await loadWarmEngine(getWizardState().config)
 
   // 2. Derive the view with the engine.
   const { config, catalog } = getWizardState()
