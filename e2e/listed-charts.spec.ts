@@ -1,6 +1,7 @@
-import type { Page } from '@playwright/test'
-import { buildNextChart, nextVersion } from '../scripts/generate/charts/next-minor.fixture.ts'
+import type { Page, Route } from '@playwright/test'
+import { buildNextChart, nextVersion, renameKey } from '../scripts/generate/charts/next-minor.fixture.ts'
 import { packed } from '../src/core/chart/package/charts.fixture.ts'
+import type { ListedChart } from '../src/core/chart/releases/listed-chart.ts'
 import { defaultConfig } from '../src/core/config.ts'
 import { execFileSync } from '../src/testing/child-process.setup.ts'
 import { testDate } from '../src/testing/clock.setup.ts'
@@ -12,11 +13,16 @@ const printIdScript = `import('./src/core/chart/package/open-package.ts')
   .then(({ openChartPackage }) => openChartPackage(fs.readFileSync(0), 0))
   .then(({ catalog }) => process.stdout.write(catalog.minor))`
 
-async function listPackage(page: Page, version: string, replacesBuiltIn = false) {
-  const body = Buffer.from(packed(buildNextChart(version)))
+async function listPackage(
+  page: Page,
+  version: string,
+  fields: Partial<ListedChart> = {},
+  chart = buildNextChart(version),
+) {
+  const body = Buffer.from(packed(chart))
   const id = String(execFileSync(process.execPath, ['--import', 'tsx', '-e', printIdScript], { input: body }))
   const listed = { id, downloads: 0 }
-  const json = [{ version, id, file: 'chart.tgz', verified: testDate, replacesBuiltIn }]
+  const json = [{ version, id, file: 'chart.tgz', verified: testDate, ...fields }]
   await page.route('**/charts/index.json', (route) => route.fulfill({ json }))
   await page.route('**/charts/chart.tgz', (route) => {
     listed.downloads++
@@ -56,7 +62,7 @@ test('a package replaces a built-in release that differs, in saved work, links a
   await wizard.openSmall('distro')
   const select = page.getByRole('combobox', { name: 'vCluster version' })
   const [version = ''] = (await select.locator(':checked').innerText()).split(',')
-  const { id } = await listPackage(page, version, true)
+  const { id } = await listPackage(page, version, { replacesBuiltIn: true })
   await page.reload()
   await expect(select).toHaveValue(id)
 
@@ -68,4 +74,35 @@ test('a package replaces a built-in release that differs, in saved work, links a
   await wizard.more('Start over')
   await wizard.step('Distro')
   await expect(select).toHaveValue(id)
+})
+
+test('a new visitor gets the newest patch release, even if its package cannot be loaded', async ({
+  wizard,
+  page,
+}) => {
+  const { id } = await listPackage(page, `${defaultConfig.chart}.99`, { replacesBuiltIn: true })
+  const download = new Promise<Route>((resolve) => void page.route('**/charts/chart.tgz', resolve))
+  await page.goto('./')
+  const route = await download
+  await expect(page.getByText('No warnings').first()).toBeVisible()
+  await route.fulfill({ body: 'not a package' })
+  await wizard.step('Distro')
+  await expect(page.getByRole('combobox', { name: 'vCluster version' })).toHaveValue(id)
+  await expect(page.getByRole('main')).toContainText('so the built-in chart is used')
+})
+
+test('a release that is held back disables the controls whose settings it lacks', async ({
+  wizard,
+  page,
+}) => {
+  const chart = renameKey(buildNextChart(), 'highAvailability')
+  const { id } = await listPackage(page, nextVersion, { heldBack: true }, chart)
+  await wizard.openSmall('distro')
+  await page.getByRole('combobox', { name: 'vCluster version' }).selectOption(id)
+  await expect(page.getByRole('main')).toContainText(`do not work with ${nextVersion} yet`)
+  await wizard.step('High availability')
+  await expect(page.getByRole('radio', { name: /^Two/ })).toBeDisabled()
+  await expect(page.getByRole('textbox', { name: 'Control-plane replicas' })).toHaveAccessibleDescription(
+    /no longer has/,
+  )
 })

@@ -1,5 +1,13 @@
 import type { ImportedRelease } from '../core/exchange/import/index.ts'
-import { explainTemplateError, removePlaceholders, type RenderedValues, renderValues } from '../core/index.ts'
+import {
+  explainTemplateError,
+  removePlaceholders,
+  type RenderedValues,
+  renderValues,
+  listBackports,
+  mayHaveBackports,
+  tolerateBackports,
+} from '../core/index.ts'
 import type { ReadingIo } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
 import type { LoadedRelease } from './input/load-release.ts'
@@ -32,7 +40,10 @@ export function renderRelease(
   if (!importedRelease) return null
   const { values, locateValue } = importedRelease
   const valuesToRender = arePlaceholdersFilled ? values : removePlaceholders(values)
-  const result = renderValues(chart, {
+  if (mayHaveBackports(chart.catalog))
+    for (const { message } of listBackports(chart, chart.chart.mergeWithDefaults(valuesToRender)))
+      io.err(`${message}\n`)
+  const result = renderValues(tolerateBackports(chart), {
     textOrValues: valuesToRender,
     release: { ...release, isUpgrade },
     kubeVersion,

@@ -51,7 +51,7 @@ describe('render', () => {
     expect(await tryRun(['render'])).toEqual({
       code: 0,
       out: result?.ok ? dumpManifests(result.manifests) : '',
-      err: '',
+      err: expect.stringMatching(/^We reconstructed chart .*\n$/),
     })
   })
 

@@ -26,7 +26,7 @@ test.each([
   expect(await run(line)).toMatchObject({ code: 0, err: note })
 })
 
-test.each(['0.30.0', '0.30.5', '0.37.7', '0.37'])('chart %s needs no note', async (chart) => {
+test.each(['0.30.0', '0.30.5', '0.36'])('chart %s needs no note', async (chart) => {
   expect(await run(`render --chart ${chart}`)).toMatchObject({ code: 0, err: '' })
 })
 

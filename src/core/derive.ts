@@ -25,7 +25,11 @@ import { formatMirrorCommands } from './exchange/installers/shared/own-registry.
 import type { TeamPolicy } from './checks/team/team-policy.ts'
 import type { InstallContributions } from './cluster/needs/prerequisites.ts'
 import { isSameJson, unsetAtPath } from './text/values/tree.ts'
-import { listNewerChartFindings, tolerateUnknownKeys } from './checks/newer-chart.ts'
+import {
+  adaptFindingsToUnseenPatch,
+  listNewerChartFindings,
+  tolerateUnknownKeys,
+} from './checks/newer-chart.ts'
 
 export { buildExampleConfig } from './checks/engine/example-config.ts'
 export { rules } from './checks/rules/index.ts'
@@ -76,7 +80,11 @@ export function derive(
   const environmentWithFile = { ...environment, valuesFileText: environment.valuesFileText ?? valuesYaml }
   const ruleInput = buildRuleInput(config, chart, environmentWithFile, renderedConfig)
   const allRules = team ? [...rulesToRun, ...team.rules] : rulesToRun
-  const ruleFindings = flagFindingsAboutValuesToFill(runRules(ruleInput, allRules), valuesToFill)
+  const ruleFindings = adaptFindingsToUnseenPatch(
+    flagFindingsAboutValuesToFill(runRules(ruleInput, allRules), valuesToFill),
+    { ...loadedChart, catalog },
+    effectiveValues,
+  )
   const allFindings = [
     ...addTextFindings(ruleFindings, checkEditorText(config, valuesYaml, environment)),
     ...listNewerChartFindings(loadedChart, effectiveValues, missingChartVersion),

@@ -80,6 +80,7 @@ export function NumberInput({ className, ...rest }: TextInputProps): React.JSX.E
 interface SelectOption {
   readonly value: string
   readonly label: string
+  readonly disabled?: boolean
 }
 
 interface SelectInputProps extends React.ComponentProps<'select'> {
@@ -96,8 +97,8 @@ export function SelectInput({ options, invalid, className, ...rest }: SelectInpu
         aria-invalid={invalid || undefined}
         className={joinClassNames(styles['select'], className)}
       >
-        {options.map(({ value, label }) => (
-          <option key={value} value={value}>
+        {options.map(({ value, label, disabled }) => (
+          <option key={value} value={value} disabled={disabled}>
             {label}
           </option>
         ))}

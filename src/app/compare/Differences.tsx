@@ -1,6 +1,6 @@
 import { lazy, Suspense, useMemo, useState } from 'react'
 import { compareManifests } from '../../core/cluster/changes/index.ts'
-import { formatPath } from '../../core/index.ts'
+import { formatPath, isBeyondOurEngine } from '../../core/index.ts'
 import { loadEditor } from '../../editor/load-editor.ts'
 import { joinClassNames } from '../../ui/Button.tsx'
 import { DiffLines } from '../../ui/DiffLines.tsx'
@@ -101,7 +101,11 @@ function RejectionNotice({
     <section className={comparePaneStyles['refused']} aria-label={messages.whyNoManifests()}>
       {rejectedSides.map(({ title, view }) => (
         <div key={title}>
-          <h2>{messages.helmRejects(title)}</h2>
+          <h2>
+            {isBeyondOurEngine(view.helmRejections[0])
+              ? messages.cannotRender()
+              : messages.helmRejects(title)}
+          </h2>
           <p>{messages.nothingToCompare()}</p>
           <ul>
             {view.helmRejections.map(({ kind, message, path }) => (

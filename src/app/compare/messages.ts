@@ -32,6 +32,7 @@ export const messages = {
   onlyChartLabelDiffers: (count: number) => t`Only the chart label differs (${count})`,
 
   whyNoManifests: () => t`Why there are no manifests`,
+  cannotRender: () => t`The wizard cannot render this`,
   helmRejects: (sideTitle: string) => t`Helm would reject ${sideTitle}`,
   nothingToCompare: () => t`Without manifests, there is nothing to compare.`,
 }

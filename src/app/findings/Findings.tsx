@@ -96,12 +96,15 @@ function CheckedRulesNote({ isChecking }: { readonly isChecking: boolean }): Rea
   const chartMinor = useWizard(({ config: { chart } }) =>
     isNewerThanRules(chart) ? (chartMinorsNewestFirst[0] ?? '') : formatChartVersion(chart),
   )
+  const hasUncheckedRules = useWizard(({ view }) =>
+    view.findings.some(({ rule }) => rule === 'value-not-checked'),
+  )
   const hasHostChecks = useWizard((state) => state.view.hostCheckResults.length > 0)
   const parsedTeamFile = useTeamFile()?.parseResult
   const teamRuleCount = parsedTeamFile?.ok ? (parsedTeamFile.team.rules?.length ?? 0) : 0
   return (
     <p className={styles['checked']}>
-      {!isChecking && messages.allRulesChecked(chartMinor, teamRuleCount)}{' '}
+      {!isChecking && !hasUncheckedRules && messages.allRulesChecked(chartMinor, teamRuleCount)}{' '}
       {hasHostChecks && (
         <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
           {messages.checkHostCluster()}

@@ -41,6 +41,7 @@ export const messages = {
   kubeVersionLacksPatch: (version: string) =>
     t`${version} is treated as ${version}.0, as in Helm 3. Helm 4 passes it to this chart unchanged, which leads to different image tags. Enter all three parts.`,
   whyNoManifests: () => t`Why there are no manifests`,
+  cannotRender: () => t`The wizard cannot render this`,
   helmRejects: () => t`Helm would reject these values`,
   nothingToShow: () => t`Nothing can be shown until this is fixed. Your values are kept.`,
 }

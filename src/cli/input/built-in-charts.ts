@@ -1,5 +1,9 @@
 import { loadChartOfMinor } from '../../core/chart/load-version.ts'
-import { isNewerThanRules, resolveVersion } from '../../core/chart/releases/resolve-version.ts'
+import {
+  isNewerThanRules,
+  resolveVersion,
+  listOfferedChartIds,
+} from '../../core/chart/releases/resolve-version.ts'
 import {
   parsePatchNumber,
   toMinor,
@@ -7,6 +11,13 @@ import {
   canRenderChartExactly,
   type LoadedChart,
   chartMinorsNewestFirst,
+  type Catalog,
+  compareMinors,
+  describeChartDoubt,
+  isChartPackageId,
+  isLaterPatchOfSameMinor,
+  loadCatalog,
+  mayHaveBackports,
 } from '../../core/index.ts'
 import type { ReadingIo } from '../command.ts'
 import { getChartsFolder } from '../options/charts-scope.ts'
@@ -45,7 +56,21 @@ export async function loadChartVersion(versionText: string): Promise<LoadedChart
   if (!chart) return null
   chartsByMinor.set(minor, chart)
   const patchVersion = version === minor ? undefined : version
-  return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, patchVersion) }
+  const catalog = getCatalogOfExactVersion(chart.catalog, patchVersion)
+  return {
+    ...chart,
+    catalog,
+    ...(mayHaveBackports(catalog) && { laterCatalogs: await loadLaterCatalogs(version) }),
+  }
+}
+
+/** Nobody asked for these packages, so a damaged one must not fail the command. */
+async function loadLaterCatalogs(version: string): Promise<readonly Catalog[]> {
+  const laterIds = listOfferedChartIds().filter(
+    (id) => isChartPackageId(id) && (compareMinors(id, version) > 0 || isLaterPatchOfSameMinor(id, version)),
+  )
+  const catalogs = await Promise.all(laterIds.map((id) => loadCatalog(id).catch(() => null)))
+  return catalogs.filter((catalog) => catalog !== null)
 }
 
 /**
@@ -68,10 +93,11 @@ export const stripVersionPrefix = (versionText: string): string =>
  */
 export function warnIfChartUnverified(io: ReadingIo, { catalog }: LoadedChart): void {
   const warnedVersions = warnedVersionsByRun.get(io) ?? new Set()
-  if (canRenderChartExactly(catalog) || warnedVersions.has(catalog.chartVersion)) return
+  const doubt = describeChartDoubt(catalog)
+  if (doubt === null || warnedVersions.has(catalog.chartVersion)) return
   warnedVersions.add(catalog.chartVersion)
   warnedVersionsByRun.set(io, warnedVersions)
-  io.err(`We have not seen chart ${catalog.chartVersion}, so its manifests may differ from ours.\n`)
+  io.err(`${doubt}\n`)
 }
 
 /**
@@ -80,7 +106,8 @@ export function warnIfChartUnverified(io: ReadingIo, { catalog }: LoadedChart): 
 export async function warnIfVersionUnverified(io: ReadingIo, versionText: string | undefined): Promise<void> {
   if (resolveVersion(stripVersionPrefix(versionText ?? '')).kind !== 'built-in') return
   const chart = await loadChartVersion(versionText ?? '')
-  if (chart) warnIfChartUnverified(io, chart)
+  // Only `render` mentions a reconstructed chart.
+  if (chart && !canRenderChartExactly(chart.catalog)) warnIfChartUnverified(io, chart)
 }
 
 /** The error message for an unknown chart version. */
@@ -95,6 +122,8 @@ export function describeUnknownChart(versionText: string): string {
 
 /** Says how to supply the package of a version. The command comes last, so that it is easy to copy. */
 export function describeHowToFetch(version: string): string {
+  if (Number.parseInt(version) > 0)
+    return 'A new major version is treated like a fork: give lint or render the path of its package with --chart.'
   const folder = getChartsFolder()
   if (folder === undefined)
     return `Fetch its package, and add --charts charts: mkdir -p charts && ${formatPullCommand(version, 'charts')}`

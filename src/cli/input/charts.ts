@@ -19,8 +19,8 @@ interface SelectedChart {
   readonly userChart: OpenedChartPackage | null
 }
 
-/** Matches a text that contains a slash or backslash, ends in `.tgz`, or consists of dots, such as `..`. */
-const chartPathPattern = /[/\\]|\.tgz$|^\.+$/
+/** Matches a text with a slash or backslash, the name of an archive, or only dots, such as `..`. */
+const chartPathPattern = /[/\\]|\.tgz$|\.tar\.gz$|^\.+$/
 
 const versionOnlyMessage = 'chart must be a version, not a file'
 

@@ -1,5 +1,10 @@
 import type { ManifestWithOrigins } from '../../core/chart/origins/index.ts'
-import { type JsonObject, parseKubeVersion } from '../../core/index.ts'
+import {
+  type JsonObject,
+  parseKubeVersion,
+  tolerateBackports,
+  canRenderChartExactly,
+} from '../../core/index.ts'
 import type { Rendered } from '../api.d.ts'
 import { helmTemplateDefaults, type ReadingIo } from '../command.ts'
 import { type LoadedRelease, loadRelease, type ReleaseInput } from '../input/load-release.ts'
@@ -70,14 +75,20 @@ async function loadAndRender(input: RenderInput, io: ReadingIo): Promise<RenderR
   if (!parseKubeVersion(kubeVersion))
     throw new UsageError(`"${kubeVersion}" is not a valid Kubernetes version`)
   const loadedRelease = await loadRelease(io, input, helmTemplateDefaults)
-  // The version may come from the file, such as a HelmRelease, and not from an option.
-  warnIfChartUnverified(io, loadedRelease.chart)
   const rendered = renderRelease(io, loadedRelease, { isUpgrade, kubeVersion })
+  // The version may come from the file, such as a HelmRelease, and not from an option. A reconstructed chart
+  // is only mentioned with its manifests, so that errors keep their text.
+  if (rendered || !canRenderChartExactly(loadedRelease.chart.catalog))
+    warnIfChartUnverified(io, loadedRelease.chart)
   if (!rendered) return { ok: false }
 
   const { manifests, values: overrides, config: vclusterConfig, configHash } = rendered
   const docs = input.explain
-    ? await explainManifests(manifests, loadedRelease, { overrides, isUpgrade, kubeVersion })
+    ? await explainManifests(
+        manifests,
+        { ...loadedRelease, chart: tolerateBackports(loadedRelease.chart) },
+        { overrides, isUpgrade, kubeVersion },
+      )
     : manifests
   // A comment at the top of the values file may name the chart version. The output calls it `headerVersion`.
   const { versionFromHeader } = loadedRelease

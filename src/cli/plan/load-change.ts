@@ -8,6 +8,7 @@ import {
   type SupportStatus,
   supportFactsDate,
   getSupportStatus,
+  isBeyondOurEngine,
 } from '../../core/index.ts'
 import { type ReadingIo, createCliDeriveOptions } from '../command.ts'
 import { applyHelmSetOptions } from '../input/set-values.ts'
@@ -235,5 +236,7 @@ function explainRejectedRunningFile(file: string, { catalog, helmRejections }: R
     const needsPathPrefix = pathText !== '' && !message.includes(pathText)
     return needsPathPrefix ? `  ${pathText}: ${message}` : `  ${message}`
   })
+  if (isBeyondOurEngine(helmRejections[0]))
+    return `The wizard cannot render ${file} with chart ${catalog.chartVersion}.\n${reasons.join('\n')}\n`
   return `${file} is not what runs: chart ${catalog.chartVersion} rejects it.\n${reasons.join('\n')}\nUse the output of "helm get values" for --from, or set its version with --from-chart.\n`
 }

@@ -98,3 +98,8 @@ test('worker threads use the folder, and a damaged package fails only its own li
   expect(out.match(/"docs"/g)).toHaveLength(200)
   expect(out).toMatch(/"kind":"schema","message":"[^"]*cannot be used/)
 })
+
+test('a package is found under the name that a browser gave it', async () => {
+  const folder = createFolder('renamed', { '0.99.0 (1)': packed(small()) })
+  expect(await tryRun(['render', '--chart', '0.99', '--charts', folder])).toMatchObject({ code: 0 })
+})

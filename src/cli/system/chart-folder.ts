@@ -5,6 +5,7 @@ import {
   hashFiles,
   openChartPackage,
   type OpenedChartPackage,
+  readChart,
 } from '../../core/chart/package/open-package.ts'
 import type { ChartSource } from '../../core/chart/releases/chart-source.ts'
 import { type ListedChart, parseListedCharts } from '../../core/chart/releases/listed-chart.ts'
@@ -12,7 +13,7 @@ import { chartMinorsNewestFirst, compareMinors } from '../../core/index.ts'
 import { formatPullCommand } from '../options/pull-command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 
-// Reads the folder of `--charts`. The file names give the versions, so a package is only opened when a
+// Reads the folder of `--charts`. If its file name gives the version, a package is only opened when a
 // command needs it.
 
 /** `helm pull` names a package after its chart and version. Other charts may share the folder. */
@@ -24,15 +25,42 @@ const maxPackageMebibytes = 32
 export function readChartFolder(folder: string): ChartSource {
   // The user vouches for these packages: they are what Helm installs.
   const trust = { verified: new Date().toISOString().slice(0, 10), replacesBuiltIn: true }
-  const entries = listFileNames(folder).flatMap((file) => {
-    const version = packageNamePattern.exec(file)?.groups?.['version']
+  const filesByVersion = findPackages(folder)
+  const entries = [...filesByVersion.keys()].flatMap((version) => {
     // Earlier charts have another format of values, which the import converts.
-    if (!version || compareMinors(version, chartMinorsNewestFirst.at(-1) ?? '') < 0) return []
-    return { version, file, id: `${version}@unreadable`, ...trust }
+    if (compareMinors(version, chartMinorsNewestFirst.at(-1) ?? '') < 0) return []
+    // A list allows only plain file names, so the real one is set after parsing.
+    return { version, file: 'chart.tgz', id: `${version}@unreadable`, ...trust }
   })
   return {
-    listed: parseListedCharts(entries).map((entry) => addLazyId(folder, entry)),
+    listed: parseListedCharts(entries).map((entry) =>
+      addLazyId(folder, { ...entry, file: filesByVersion.get(entry.version) ?? '' }),
+    ),
     openPackage: (entry) => openPackage(folder, entry),
+  }
+}
+
+/** Returns the file of each version. The name from `helm pull` wins over a copy such as `… (1).tgz`. */
+function findPackages(folder: string): ReadonlyMap<string, string> {
+  const filesByVersion = new Map<string, string>()
+  for (const file of listFileNames(folder)) {
+    const versionInName = packageNamePattern.exec(file)?.groups?.['version']
+    const version = versionInName ?? readPackageVersion(join(folder, file))
+    if (version && (versionInName || !filesByVersion.has(version))) filesByVersion.set(version, file)
+  }
+  return filesByVersion
+}
+
+function readPackageVersion(filePath: string): string | null {
+  if (!/\.(?:tgz|gz)$/i.test(filePath)) return null
+  try {
+    const { name, version } = readChart(
+      readTgz(readPackage(filePath)).filter((file) => file.name === 'Chart.yaml'),
+    )
+    return name === 'vcluster' ? version : null
+  } catch {
+    // The folder may contain any other archive.
+    return null
   }
 }
 

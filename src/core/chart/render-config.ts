@@ -13,6 +13,7 @@ import {
   findPlaceholderPaths,
   removePlaceholders,
 } from '../text/values/placeholders.ts'
+import { type PatchChart, tolerateBackports } from './unseen-patch.ts'
 
 // Renders a config as `helm template` would. A config holds the user's overrides, the release and facts about
 // the host cluster. Merging the overrides with the chart defaults gives the effective values, which the
@@ -22,7 +23,7 @@ import {
  * A loaded chart version: its catalog (defaults, schema and descriptions of settings), and the functions that
  * render it.
  */
-export interface LoadedChart {
+export interface LoadedChart extends Pick<PatchChart, 'laterCatalogs'> {
   readonly catalog: Catalog
   readonly chart: Chart
   /**
@@ -62,9 +63,9 @@ export function renderConfig(
   loadedChart: LoadedChart,
   encodings?: ChartRenderEncoders,
 ): RenderedConfig {
-  const { chart } = loadedChart
   const mergedValues = mergeConfigValues(config, loadedChart)
   const { catalog, minimalOverrides, effectiveValues } = mergedValues
+  const { chart } = tolerateBackports({ ...loadedChart, catalog })
   // A built-in chart covers a whole minor, so it must be told the exact version, such as 0.36.0. A chart that
   // the user supplied already has its version in Chart.yaml.
   const chartVersion = catalog.userChart ? undefined : catalog.chartVersion

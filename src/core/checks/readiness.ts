@@ -4,6 +4,7 @@ import type { Config } from '../config.ts'
 import type { DerivedView } from '../derive-values.ts'
 import type { RuleId } from './engine/rule-ids.ts'
 import type { Finding } from './engine/rule.ts'
+import { isBeyondOurEngine } from '../text/go/helm-error.ts'
 
 // Sums up a configuration in a few words, such as "Ready" or "2 warnings", so that all parts of the page show
 // the same.
@@ -126,6 +127,8 @@ function summariseRejection(
   if (!hasUnparsableYaml && helmRejections.length === 0) return null
   const runsWithoutHelm = resolveDeploymentMode(config) !== null
   const firstMessage = errorFindings[0]?.message ?? helmRejections[0]?.message ?? null
+  if (!hasUnparsableYaml && isBeyondOurEngine(helmRejections[0]))
+    return { state: 'refused', tone: 'error', title: t`Not checked`, detail: firstMessage }
   return {
     state: 'refused',
     tone: 'error',

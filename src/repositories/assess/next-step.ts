@@ -30,6 +30,7 @@ import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.t
 import { loadChartOfVersion } from './upgrade-targets.ts'
 import { createUnsupportedVersionBlocker } from './file-blockers.ts'
 import { findNewestPatch } from '../../core/chart/releases/newest-patch.ts'
+import { isBeyondOurEngine } from '../../core/text/go/helm-error.ts'
 
 // Finds the next safe upgrade of one virtual cluster, for the upgrade table. It renders the running release,
 // chooses the chart to upgrade to, migrates the values to that chart, and lists what blocks the upgrade.
@@ -136,7 +137,9 @@ export async function findUpgradeOutlook(
   const [rejection] = runningRelease.helmRejections
   if (rejection) {
     const blocker = {
-      title: t`Rejected by chart ${chartMinor}`,
+      title: isBeyondOurEngine(rejection)
+        ? t`The wizard cannot render this`
+        : t`Rejected by chart ${chartMinor}`,
       text: rejection.message,
       needsDecision: true,
     }

@@ -5,6 +5,9 @@ import {
   type ConfigPatch,
   type Config,
   type Edit,
+  diffValues,
+  explainMissingSetting,
+  unsetAtPath,
 } from '../../core/index.ts'
 import { affectsQuestions, getQuestionById } from '../questions/index.ts'
 import { answerQuestionsImpliedByFix } from '../steps/backing-store/prepare-fix.ts'
@@ -48,6 +51,27 @@ export function performAction(config: Config, action: Action, environment: Actio
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
   const newConfig = runActionHandler(config, action, patch, environment)
   return settlePurpose(config, fitToChart(config, newConfig, action, patch), action, patch)
+}
+
+/**
+ * Says why an answer cannot take effect in a chart that lacks one of its settings. Returns null if it can,
+ * even if it has to leave out an extra such as a disruption budget.
+ */
+export function explainImpossibleAnswer(
+  config: Config,
+  action: AnswerAction,
+  environment: ActionEnvironment,
+): string | null {
+  const catalog = environment.getCatalog(config.chart)
+  const newConfig = runActionHandler(config, action, {}, environment)
+  const missingPaths = diffValues(config.overrides, newConfig.overrides)
+    .filter(({ path, after }) => after !== undefined && explainMissingSetting(catalog, path))
+    .map(({ path }) => path)
+  if (!missingPaths[0]) return null
+  const overrides = missingPaths.reduce((values, path) => unsetAtPath(values, path), newConfig.overrides)
+  const { question, answer } = resolveQuestionAndAnswer(config, action)
+  const takesEffect = question.read(buildFormState({ ...newConfig, overrides }, environment)) === answer
+  return takesEffect ? null : explainMissingSetting(catalog, missingPaths[0])
 }
 
 /** Drops what the wizard wrote although the chart lacks it. Values from the user or the team stay. */

@@ -1,4 +1,4 @@
-import { getAtPath } from '../../../core/index.ts'
+import { getAtPath, explainMissingSetting } from '../../../core/index.ts'
 import type { FormState, StepEntry } from '../../../wizard/form/step.ts'
 import type { FormLocation } from '../../../wizard/steps/field-index.ts'
 import { lookUpDottedSetting } from '../text/look-up-setting.ts'
@@ -8,7 +8,7 @@ import { lookUpDottedSetting } from '../text/look-up-setting.ts'
 
 /**
  * Whether to show an entry: its condition must be met and, for a field, the chart must have the setting and
- * accept it.
+ * accept it. A field whose setting a newer chart has dropped stays, disabled.
  */
 export function isEntryShown(entry: StepEntry, formState: FormState): boolean {
   const { config, view, catalog } = formState
@@ -17,7 +17,8 @@ export function isEntryShown(entry: StepEntry, formState: FormState): boolean {
   // A question needs at least two answers to choose from.
   if ('questionId' in entry) return entry.answers(formState).length > 1
   const setting = lookUpDottedSetting(catalog, entry.path)
-  if (setting === null || setting.isRejectedByChart) return false
+  if (setting === null || setting.isRejectedByChart)
+    return !entry.isHiddenUnlessSet && explainMissingSetting(catalog, entry.path.split('.')) !== null
   if (!entry.isHiddenUnlessSet) return true
   return getAtPath(config.overrides, setting.path) !== undefined
 }

@@ -1,6 +1,6 @@
 import { lazy, memo, Suspense, useId, useMemo } from 'react'
-import { type ChartSetting, getAtPath } from '../../../core/index.ts'
-import { buildFieldIds } from '../../../ui/Field.tsx'
+import { type ChartSetting, getAtPath, explainMissingSetting } from '../../../core/index.ts'
+import { buildFieldIds, TextInput } from '../../../ui/Field.tsx'
 import { getEntryElementId } from '../../../wizard/steps/field-index.ts'
 import type { FieldEntry } from '../../../wizard/form/step.ts'
 import { lookUpDottedSetting } from '../../base/text/look-up-setting.ts'
@@ -14,6 +14,8 @@ import styles from './FieldRow.module.css'
 import { RowsField } from './RowsField.tsx'
 import { useTextAreaAfterTyping } from './use-text-area-after-typing.ts'
 import type { Component } from '../../../ui/jsx/jsx-runtime.ts'
+import { FieldFrame } from './FieldFrame.tsx'
+import { t } from '../../../i18n/index.ts'
 
 // Renders the control for a setting, such as a switch or a text field, depending on its type in the chart's
 // schema. A value that is too complex for that control gets a text area instead.
@@ -44,7 +46,7 @@ export interface FieldRowProps {
   readonly setting?: ChartSetting
 }
 
-/** Renders nothing if the selected chart lacks the setting. */
+/** Renders nothing if the selected chart lacks the setting, unless the built-in chart before it had it. */
 export const FieldRow = memo(function FieldRow(props: FieldRowProps): React.JSX.Element | null {
   const { entry } = props
   const catalog = useWizard((state) => state.catalog)
@@ -55,9 +57,35 @@ export const FieldRow = memo(function FieldRow(props: FieldRowProps): React.JSX.
     (): ChartSetting | null => (isUntypedList ? { ...schemaSetting, type: 'array' } : schemaSetting),
     [isUntypedList, schemaSetting],
   )
+  const missingSettingReason = explainMissingSetting(catalog, setting?.path ?? entry.path.split('.'))
+  if (missingSettingReason) return <DisabledField entry={entry} reason={missingSettingReason} />
   if (!setting) return null
   return <FieldControl key={getEntryElementId(entry)} entry={entry} setting={setting} />
 })
+
+/** Without a schema, the kind of control is unknown. */
+function DisabledField({
+  entry,
+  reason,
+}: {
+  readonly entry: FieldEntry
+  readonly reason: string
+}): React.JSX.Element {
+  const id = useId()
+  return (
+    <FieldFrame
+      id={id}
+      anchors={[getEntryElementId(entry)]}
+      path={entry.path.split('.')}
+      title={entry.title}
+      help={reason}
+      runningValue={null}
+      hostRequirements={null}
+    >
+      <TextInput id={id} disabled value={t`Not in this chart`} aria-describedby={buildFieldIds(id).help} />
+    </FieldFrame>
+  )
+}
 
 function FieldControl({ entry, setting }: Omit<ControlProps, 'ids'>): React.JSX.Element {
   const controlId = useId()

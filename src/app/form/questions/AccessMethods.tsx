@@ -30,6 +30,7 @@ import { LoadBalancerScheme } from './LoadBalancerScheme.tsx'
 import { formMessages } from '../messages.ts'
 import { RadioRows } from './RadioRows.tsx'
 import { accessQuestion } from '../../../wizard/steps/access/access-question.ts'
+import { useImpossibleAnswers } from './use-impossible-answers.ts'
 
 // The main question of the Access step: how clients reach the API of the virtual cluster, such as through a
 // load balancer or an Ingress.
@@ -63,6 +64,7 @@ export function AccessMethods({ group }: { readonly group: FieldGroup }): React.
   // An answer that was clicked but is not applied yet is already shown as selected.
   const queuedMethodId = useQueuedAnswer(accessQuestion)
   const offeredIds = useDeepEqualSelector((state) => accessQuestion.answers(state).map(({ value }) => value))
+  const impossibleAnswers = useImpossibleAnswers(accessQuestion, offeredIds)
   const offeredMethods = accessMethods.filter(({ id }) => offeredIds.includes(id))
   const appliedMethod = offeredMethods.find(({ id }) => id === appliedMethodId)
   return (
@@ -71,7 +73,12 @@ export function AccessMethods({ group }: { readonly group: FieldGroup }): React.
       dataPath={accessQuestion.questionId}
       rows={[
         { id: internalOnlyAnswerId, title: messages.internalOnly(), help: messages.internalOnlyHelp() },
-        ...offeredMethods.map(({ id, title, help }) => ({ id, title: title(), help: help() })),
+        ...offeredMethods.map(({ id, title, help }) => ({
+          id,
+          title: title(),
+          help: impossibleAnswers.get(id) ?? help(),
+          isDisabled: impossibleAnswers.has(id),
+        })),
       ]}
       selectedId={queuedMethodId ?? appliedMethodId}
       onSelect={selectMethod}

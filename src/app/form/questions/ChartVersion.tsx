@@ -112,7 +112,15 @@ function VersionToInstallRow(): React.JSX.Element {
   const newerChartFinding = useDeepEqualSelector(({ view }) =>
     view.findings.find(({ rule }) => rule === 'chart-newer-than-rules'),
   )
-  const advice = `${describeHeldBackChart(config.chart)} ${describeVersionAdvice(config)}`.trim()
+  const missingPackageNote = useWizard(
+    ({ catalog, view }) =>
+      catalog.isPackageMissing &&
+      view.findings.find(({ rule, configField }) => rule === 'value-not-checked' && configField === 'chart')
+        ?.message,
+  )
+  const advice = [missingPackageNote, describeHeldBackChart(config.chart), describeVersionAdvice(config)]
+    .filter(Boolean)
+    .join(' ')
   const siteChartIds = useChartIdsIncluding(config.chart).filter(
     (id) => !chartPackages.some((chart) => chart.id === id),
   )

@@ -17,6 +17,8 @@ import {
   selectFailureAnswerPreviews,
 } from './failure-previews.ts'
 import pageStyles from '../StepPage.module.css'
+import { Prose } from '../../../ui/Prose.tsx'
+import { useImpossibleAnswers } from './use-impossible-answers.ts'
 
 // The cards on the High availability step that ask how many nodes may fail: none, one or two. Each card
 // previews the nodes and pods that its answer needs.
@@ -47,9 +49,11 @@ export function FailureCards(): React.JSX.Element {
   const previews = useDeferredSelector(selectFailureAnswerPreviews)
   const areOutputsReady = useWizard((state) => state.areOutputsReady)
   const isToleranceMissed = useWizard(selectIsToleranceMissed)
+  const impossibleAnswers = useImpossibleAnswers('failures', toleratedFailuresAnswers)
+  const [missingSettingReason] = impossibleAnswers.values()
 
   function findPreview(answer: Answer): FailureAnswerPreview | undefined {
-    if (!areOutputsReady) return undefined
+    if (!areOutputsReady || missingSettingReason) return undefined
     const preview = previews.find((candidate) => candidate.answer === answer)
     if (!preview || answer !== appliedAnswer) return preview
     // A preview assumes that the host cluster has enough nodes. `isToleranceMissed` is more exact, because it
@@ -66,11 +70,17 @@ export function FailureCards(): React.JSX.Element {
             answer={answer}
             radioGroupName={radioGroupName}
             preview={findPreview(answer)}
+            isDisabled={impossibleAnswers.has(answer)}
             isSelected={answer === selectedAnswer}
             shouldReapplyOnClick={answer === selectedAnswer && isToleranceMissed}
           />
         ))}
       </div>
+      {missingSettingReason && (
+        <p className={pageStyles['remark']}>
+          <Prose text={missingSettingReason} />
+        </p>
+      )}
       <AlsoChangedSettingsNote controlId="failures" stepId="high-availability" />
     </div>
   )
@@ -87,6 +97,7 @@ interface AnswerCardProps {
   readonly radioGroupName: string
   /** Undefined while the page is still loading. */
   readonly preview: FailureAnswerPreview | undefined
+  readonly isDisabled: boolean
   readonly isSelected: boolean
   /**
    * Lets a click on the selected card apply the settings of its answer again. This can restore the tolerance,
@@ -100,6 +111,7 @@ function AnswerCard({
   answer,
   radioGroupName,
   preview,
+  isDisabled,
   isSelected,
   shouldReapplyOnClick,
 }: AnswerCardProps): React.JSX.Element {
@@ -111,6 +123,7 @@ function AnswerCard({
         type="radio"
         name={radioGroupName}
         checked={isSelected}
+        disabled={isDisabled}
         onChange={applyAnswer}
         onClick={() => {
           if (shouldReapplyOnClick) applyAnswer()

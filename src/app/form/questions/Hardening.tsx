@@ -10,6 +10,7 @@ import { useWizard, waitForState } from '../../base/state/store.ts'
 import styles from '../StepPage.module.css'
 import { RichText } from '../../../ui/Text.tsx'
 import { goToSettingField } from '../../base/routing/open-field.ts'
+import { useImpossibleAnswers } from './use-impossible-answers.ts'
 
 // A button on the Isolation step. It turns on all limits for tenants who share nodes, or turns them off
 // again.
@@ -37,12 +38,14 @@ export function Hardening(): React.JSX.Element {
   const titleId = useId()
   const helpId = `${titleId}-help`
   const isOn = useWizard(({ config, view }) => isHardened(config, view))
+  const answer = isOn ? 'off' : 'on'
+  const missingSettingReason = useImpossibleAnswers(questionId, [answer]).get(answer)
   return (
     <Panel>
       <LabelledRow
         title={messages.title()}
         titleId={titleId}
-        note={messages.help()}
+        note={missingSettingReason ?? messages.help()}
         noteId={helpId}
         below={
           <>
@@ -56,7 +59,8 @@ export function Hardening(): React.JSX.Element {
       >
         <Button
           aria-describedby={`${titleId} ${helpId}`}
-          onClick={() => void setHardening(isOn ? 'off' : 'on')}
+          disabled={missingSettingReason !== undefined}
+          onClick={() => void setHardening(answer)}
         >
           {isOn ? messages.turnOff() : messages.turnOn()}
         </Button>

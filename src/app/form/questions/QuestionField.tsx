@@ -15,6 +15,7 @@ import { StepIdContext } from '../fields/FieldFindings.tsx'
 import { FieldFrame } from '../fields/FieldFrame.tsx'
 import { findDefaultAnswer } from '../shown.ts'
 import { FieldLayoutContext } from '../fields/field-layout.ts'
+import { useImpossibleAnswers } from './use-impossible-answers.ts'
 
 // The form field for a multiple-choice question, whose answers each set several values. It is a switch, a
 // drop-down or a row of buttons.
@@ -42,6 +43,11 @@ export function QuestionField({ question }: { readonly question: QuestionEntry }
   // The reason may depend on rendered objects or findings, which exist only once the rules and templates have
   // loaded. Until then, the usual help is shown.
   const helpWhileDisabled = areOutputsReady ? status.disabledReason : null
+  const impossibleAnswers = useImpossibleAnswers(
+    question,
+    status.offeredAnswers.map(({ value }) => value),
+  )
+  const [missingSettingReason] = impossibleAnswers.values()
   // An inline cell stands beside other fields, but outside of a table.
   const isInTable = tableCell !== null && !tableCell.isInline
   const controlKind = chooseAnswerControl(question, { isInTable })
@@ -51,13 +57,19 @@ export function QuestionField({ question }: { readonly question: QuestionEntry }
       anchors={[question.questionId]}
       path={question.paths[0]?.split('.') ?? []}
       title={translate(question.title)}
-      help={helpWhileDisabled || translate(question.help)}
+      help={missingSettingReason ?? (helpWhileDisabled || translate(question.help))}
       runningValue={status.runningAnswerTitle}
       hostRequirements={status.hostRequirements}
       contentBelow={<AlsoChangedSettingsNote controlId={question.questionId} stepId={stepId} />}
       hasSeveralInputs={controlKind === 'buttons'}
     >
-      <AnswerControl id={controlId} kind={controlKind} question={question} status={status} />
+      <AnswerControl
+        id={controlId}
+        kind={controlKind}
+        question={question}
+        status={status}
+        impossibleAnswers={impossibleAnswers}
+      />
     </FieldFrame>
   )
 }
@@ -100,23 +112,36 @@ interface AnswerControlProps {
   readonly kind: AnswerControlKind
   readonly question: QuestionEntry
   readonly status: QuestionStatus
+  readonly impossibleAnswers: ReadonlyMap<string, string>
 }
 
-function AnswerControl({ id, kind, question, status }: AnswerControlProps): React.JSX.Element {
+function AnswerControl({
+  id,
+  kind,
+  question,
+  status,
+  impossibleAnswers,
+}: AnswerControlProps): React.JSX.Element {
   const ids = buildFieldIds(id)
   const descriptionIds = ids.describedBy({ hasError: false })
   // An answer that the user has picked is shown at once, even if it still waits to be applied.
   const selectedAnswer = useQueuedAnswer(question) ?? status.appliedAnswer
   const selectAnswer = (answer: string): void => dispatchAnswer(question, answer)
   // No label gets the word "default". It would read as advice, but the chart default often causes a warning.
-  const options = status.offeredAnswers.map(({ value, title }) => ({ value, label: title }))
+  const options = status.offeredAnswers.map(({ value, title }) => ({
+    value,
+    label: title,
+    disabled: impossibleAnswers.has(value),
+  }))
   switch (kind) {
     case 'switch':
       return (
         <Switch
           id={id}
           checked={selectedAnswer === 'on'}
-          disabled={status.disabledReason !== null}
+          disabled={
+            status.disabledReason !== null || impossibleAnswers.has(selectedAnswer === 'on' ? 'off' : 'on')
+          }
           aria-labelledby={ids.title}
           aria-describedby={descriptionIds}
           onChange={({ target }) => selectAnswer(target.checked ? 'on' : 'off')}

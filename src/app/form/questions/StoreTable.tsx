@@ -1,7 +1,8 @@
 import { useId } from 'react'
 import {
   chooseBackupMethod,
-  findChartSetting,
+  explainMissingSetting,
+  supportsSetting,
   parseMinorNumber,
   findProFeatureOfSetting,
   deriveTopology,
@@ -18,6 +19,7 @@ import { FindingCards, useFieldFindings } from '../fields/FieldFindings.tsx'
 import { LicenceTag, describeTier } from '../fields/LicenceTag.tsx'
 import { predictReplicaCounts, type ReplicaCounts } from './store-replica-counts.ts'
 import styles from './StoreTable.module.css'
+import { Prose } from '../../../ui/Prose.tsx'
 
 // The table in which the user selects the backing store: SQLite, etcd or an external database.
 
@@ -33,6 +35,7 @@ const messages = {
   onlyWithThreeControlPlanes: () => t`only with 3 control planes`,
   extraPods: (count: number) => (count === 1 ? t`1 more pod` : t`${count} more pods`),
   minChartVersion: (minor: string) => t`vCluster ${minor}`,
+  olderChart: () => t`an older chart`,
   unchangeableExceptEtcd: () => t`The store cannot be changed later, except from deployed to embedded etcd.`,
   unchangeable: () => t`Cannot be changed later.`,
 }
@@ -117,7 +120,8 @@ function StoreRow({ store, radioGroupName, helpId, isSelected }: StoreRowProps):
   const replicaCounts = useDeepEqualSelector((state) => predictReplicaCounts(store.id, state))
   const hasHost = useDeploymentMode() === null
   const enabledPath = store.enabledPath.split('.')
-  const isUnsupportedByChart = useWizard(({ catalog }) => findChartSetting(catalog, enabledPath) === null)
+  const isUnsupportedByChart = useWizard(({ catalog }) => !supportsSetting(catalog, enabledPath))
+  const missingSettingReason = useWizard(({ catalog }) => explainMissingSetting(catalog, enabledPath))
   const backupMethod = useWizard(({ view, catalog }) =>
     chooseBackupMethod(store.id, view.effectiveValues, parseMinorNumber(catalog.minor) ?? 0),
   )
@@ -145,14 +149,16 @@ function StoreRow({ store, radioGroupName, helpId, isSelected }: StoreRowProps):
           />
           <span>
             {translate(store.title)}
-            <small>{translate(store.description)}</small>
+            <small>
+              <Prose text={missingSettingReason ?? translate(store.description)} />
+            </small>
           </span>
         </label>
       }
       cells={{
         survival: describeSurvival(store, outlook),
         backup: labelsByBackupMethod[backupMethod](),
-        requirement: renderRequirement(store, outlook),
+        requirement: missingSettingReason ? messages.olderChart() : renderRequirement(store, outlook),
       }}
       isChosen={isSelected}
     />

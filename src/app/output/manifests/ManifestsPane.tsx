@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { dumpManifests, type DerivedView } from '../../../core/index.ts'
+import { dumpManifests, type DerivedView, isBeyondOurEngine } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { SegmentedControl } from '../../../ui/SegmentedControl.tsx'
 import { runKeepingFocus } from '../../base/components/keep-focus.ts'
@@ -184,7 +184,7 @@ function ViewModeControl({ viewMode, onChange }: ViewModeControlProps): React.JS
 function RejectionNotice({ helmRejections }: Pick<DerivedView, 'helmRejections'>): React.JSX.Element {
   return (
     <section className={styles['refused']} aria-label={messages.whyNoManifests()}>
-      <h2>{messages.helmRejects()}</h2>
+      <h2>{isBeyondOurEngine(helmRejections[0]) ? messages.cannotRender() : messages.helmRejects()}</h2>
       <p>{messages.nothingToShow()}</p>
       <ul>
         {helmRejections.map(({ kind, message, path }) => (

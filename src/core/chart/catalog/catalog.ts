@@ -39,6 +39,8 @@ export interface Catalog {
   readonly rejected: readonly string[]
   /** Only a chart that the user supplied has this; the built-in versions do not. */
   readonly userChart?: UserChart
+  /** For a package that is later than the built-in chart: see `listMissingPaths`. */
+  readonly missingPaths?: readonly Path[]
   /** A listed package could not be loaded, and the built-in chart of its minor version stands in for it. */
   readonly isPackageMissing?: boolean
 }

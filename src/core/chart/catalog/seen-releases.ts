@@ -1,7 +1,13 @@
 import { t } from '../../../i18n/index.ts'
-import { isLaterPatchOfSameMinor, isChartPackageId, isMinorAtLeast } from '../../text/formats/minor.ts'
+import {
+  isLaterPatchOfSameMinor,
+  isChartPackageId,
+  isMinorAtLeast,
+  toMinor,
+} from '../../text/formats/minor.ts'
 import { getListedCharts } from '../releases/chart-source.ts'
 import { type Catalog, getLatestPatchCatalog } from './catalog.ts'
+import { findBuiltInVersion } from '../releases/newest-patch.ts'
 
 // Tells whether we have verified our templates against the real chart of a patch version. Each minor version
 // has one "built-in" patch version: the latest one for which we have a catalog. An unverified patch version
@@ -55,4 +61,11 @@ export function describeChartDoubt(catalog: Catalog): string | null {
   )
     return null
   return t`We reconstructed chart ${chartVersion} without its package, so its manifests may differ from ours.`
+}
+
+/** An unseen patch release after the built-in one may have settings of later charts. */
+export function mayHaveBackports(catalog: Catalog): boolean {
+  const { chartVersion } = catalog
+  const builtInVersion = findBuiltInVersion(toMinor(chartVersion)) ?? chartVersion
+  return isLaterPatchOfSameMinor(chartVersion, builtInVersion) && !canRenderChartExactly(catalog)
 }

@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { formatPath, getAtPath } from '../../text/values/tree.ts'
+import { describeEngineLimit } from '../../text/go/helm-error.ts'
 
 // Turns the error of a chart template into a message that names the user's settings.
 
@@ -12,6 +13,8 @@ export function explainTemplateError(
   error: { readonly message: string; readonly path?: Path | undefined },
 ): { readonly paths: readonly Path[]; readonly message: string } {
   const { path: errorPath = [] } = error
+  const engineLimit = describeEngineLimit(error)
+  if (engineLimit) return { paths: errorPath.length > 0 ? [errorPath] : [], message: engineLimit }
   const suspectPaths =
     errorPath.length > 0 ? [shortenToNullSection(overrides, errorPath)] : findNullsAndTemplates(overrides)
   return { paths: suspectPaths, message: describeError(overrides, suspectPaths, error.message) }

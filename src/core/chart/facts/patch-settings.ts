@@ -16,3 +16,14 @@ export const settingRemovedInPatch = {
   path: 'controlPlane.backingStore.etcd.deploy.headlessService.enabled',
   removedInVersions: ['0.20.6', '0.21.2'],
 } as const
+
+/**
+ * Charts 0.36.0 and 0.36.1 reject these settings. 0.37 has them again, and so does a later patch version of
+ * 0.36. Source: the reference for 0.36 in vcluster-docs 1e94c8a2.
+ */
+export const settingsRejectedOnlyBy036: readonly string[] = [
+  'sync.toHost.volumeSnapshots',
+  'sync.toHost.volumeSnapshotContents',
+  'sync.fromHost.volumeSnapshotClasses',
+  'rbac.enableVolumeSnapshotRules',
+]

@@ -29,8 +29,9 @@ const maxSchemaDepth = 25
 /** Charts mention deprecation only in descriptions, with phrases such as "Do not use this option". */
 const deprecationPattern = /\bdeprecated\b|\bdo not use (?:this|that) option\b/i
 
-/** Matches the start of a template call such as `fail "sync.toHost.example was removed in 0.30"`. */
-const removalMessagePattern = /fail "(?<removedPath>[\w.]+) was removed in /g
+/** Matches the start of a call such as `fail "a.b was removed in 0.30"` or `fail "a.b has moved"`. */
+const removalMessagePattern =
+  /fail\s+(?:\(\w+\s+)?["`]['`]?(?:\.Values\.)?(?<removedPath>[\w.]+)['`]? (?:(?:was|is|has|has been) )?(?:removed|moved|renamed|replaced|no longer (?:supported|exists)(?! (?:with|for|when|if)))\b/g
 
 /**
  * Builds the catalog in the same form as those of built-in versions, so that search, types, defaults and

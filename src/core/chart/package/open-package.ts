@@ -12,7 +12,13 @@ import type { HelmRejection } from '../catalog/validate.ts'
 import type { Chart, Manifest } from '../render/chart.ts'
 import { configYamlBySecret } from '../render/manifests.ts'
 import type { LoadedChart } from '../render-config.ts'
-import { isMinorAtLeast, parseMinorNumber } from '../../text/formats/minor.ts'
+import {
+  isMinorAtLeast,
+  parseMinorNumber,
+  compareMinors,
+  isLaterPatchOfSameMinor,
+  toMinor,
+} from '../../text/formats/minor.ts'
 import { decodeBase64, encodeUtf8 } from '../../text/go/encodings.ts'
 import type { ChartPackageFile } from '../../text/go/template/built-in.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
@@ -24,6 +30,9 @@ import { convertToRenderFailure, renderPackage } from './render.ts'
 import { resolveChartValues, type ResolvedChart } from './values.ts'
 import { applyHelmIgnore } from './helm-ignore.ts'
 import { validateWithSubcharts } from './validate-values.ts'
+import { listMissingPaths } from '../catalog/missing-settings.ts'
+import { read } from '../../text/values/tree.ts'
+export { readChart } from './chart.ts'
 export { ChartRejection } from './archive.ts'
 export { type ChartPackageFile } from '../../text/go/template/built-in.ts'
 
@@ -71,16 +80,22 @@ export async function openChartPackage(
   const { vclusterChart, sectionPath } = location ?? { vclusterChart: rootChart, sectionPath: [] }
 
   const { versionLabel, nearestMinor } = interpretPackageVersion(vclusterChart.version)
-  const kubernetesVersionSupport = await loadKubernetesVersionSupport(nearestMinor)
+  const builtIn = (await loadCatalog(nearestMinor)) ?? (await loadCatalog(getNewestStableMinor()))
+  const kubernetesVersionSupport = listKubernetesImages(builtIn, vclusterChart)
   // Configs, drafts and links refer to a chart by the `minor` of its catalog. A minor such as `0.36` would
   // mean the built-in chart. So a package puts a unique ID there, such as `0.36.1@9f86d081884c7d65`.
   const packageId = `${versionLabel}@${hashFiles(files)}`
   const userChart: UserChart = { name: rootChart.name, version: rootChart.version, valuesPrefix: sectionPath }
-  const catalog: Catalog = {
+  let catalog: Catalog = {
     ...buildPackageCatalog(vclusterChart, { minor: packageId, kubernetesVersionSupport }),
     defaults: readValuesSection(defaultValues, sectionPath),
     userChart,
   }
+  if (location && builtIn && isLaterThan(vclusterChart.version, builtIn))
+    catalog = {
+      ...catalog,
+      missingPaths: listMissingPaths(builtIn, { ...catalog, defaults: vclusterChart.values }),
+    }
   const withWrapperValues = (wrapperValues: JsonObject): OpenedChartPackage => ({
     ...userChart,
     catalog,
@@ -124,13 +139,21 @@ function interpretPackageVersion(packageVersion: string): { versionLabel: string
   return { versionLabel: `${newestMinor}+${packageVersion}`, nearestMinor: newestMinor }
 }
 
-/**
- * Loads the supported Kubernetes versions and their images from a built-in minor, because a package does not
- * list them. If that minor is not built in, the newest one is used.
- */
-async function loadKubernetesVersionSupport(chartMinor: string) {
-  const catalog = (await loadCatalog(chartMinor)) ?? (await loadCatalog(getNewestStableMinor()))
-  return catalog?.kubernetesVersionSupport ?? {}
+/** A package does not list its Kubernetes images, but it certainly supports the one that it installs. */
+function listKubernetesImages(
+  builtIn: Catalog | null,
+  { values }: ParsedChart,
+): Catalog['kubernetesVersionSupport'] {
+  const images = builtIn?.kubernetesVersionSupport ?? {}
+  const [registry, repository, tag = ''] = ['registry', 'repository', 'tag'].map((key) =>
+    read.string(values, ['controlPlane', 'distro', 'k8s', 'image', key]),
+  )
+  if (toMinor(tag) === '') return images
+  return { ...images, k8s: { [toMinor(tag)]: `${registry}/${repository}:${tag}`, ...images['k8s'] } }
+}
+
+function isLaterThan(version: string, { chartVersion }: Catalog): boolean {
+  return compareMinors(toMinor(version), chartVersion) > 0 || isLaterPatchOfSameMinor(version, chartVersion)
 }
 
 const digestLength = 16

@@ -1,4 +1,5 @@
-import type { LoadedChart } from '../render-config.ts'
+import type { Catalog } from '../catalog/catalog.ts'
+import type { Chart } from '../render/chart.ts'
 import type { ListedChart } from './listed-chart.ts'
 
 // The core cannot read files, so the page and the command line give it the releases that are not built in.
@@ -10,7 +11,9 @@ export interface ChartSource {
    * Reads a package and opens it, as `openChartPackage` does. Returns null if it is not available now. The
    * core keeps the result for as long as the entry exists.
    */
-  readonly openPackage: (entry: ListedChart) => Promise<LoadedChart | null>
+  readonly openPackage: (
+    entry: ListedChart,
+  ) => Promise<{ readonly catalog: Catalog; readonly chart: Chart } | null>
 }
 
 const noCharts: readonly ListedChart[] = []

@@ -35,7 +35,7 @@ export interface ListedChart {
   readonly verified?: string
   /** The built-in rendering, defaults or schema of this release differ from the package. */
   readonly replacesBuiltIn?: boolean
-  /** The starting points or the steps fail with this release. It is offered, but the wizard never chooses it. */
+  /** Starting points or answers fail with this release. It is offered, but the wizard never chooses it. */
   readonly heldBack?: true
 }
 

@@ -30,6 +30,8 @@ export interface RenderInput {
    * `chartVersion`. For a version that the chart does not know, it runs its latest templates.
    */
   readonly templatesVersion?: string | undefined
+  /** Lets the templates accept the settings that a later chart has restored. See `unseen-patch.ts`. */
+  readonly acceptsBackports?: boolean
   /** Replaces the built-in encoding and hash functions with faster ones, such as those of Node.js. */
   readonly encodings?: ChartRenderEncoders | undefined
   /**

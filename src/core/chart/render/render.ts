@@ -49,6 +49,7 @@ export function renderTemplates(input: TemplatesInput): RenderResult {
     chart: { name: 'vcluster', version: input.chartVersion },
     // The caller may ask for the templates of another version than the one that the objects name.
     templatesVersion: input.templatesVersion ?? input.chartVersion,
+    acceptsBackports: input.acceptsBackports,
     kubeVersion,
     versionSpecific: chartTemplates.versionSpecific,
     encodings: input.encodings,

@@ -17,6 +17,8 @@ import { findDisabledMoveTarget } from './switched-sections.ts'
 import { legacyValuesFormatRule } from '../rules/values/legacy-format.ts'
 import { requireConfirmationIfUnsafe } from './fix-safety.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
+import { isInMissingPath } from '../../chart/catalog/missing-settings.ts'
+import { getAtPath, isSameJson } from '../../text/values/tree.ts'
 
 // The rule engine. It runs the rules on a configuration, drops the findings that are redundant or uncertain,
 // and verifies the fixes of the remaining findings. A "placeholder" is a value that another tool fills in
@@ -29,6 +31,7 @@ export function runRules(input: RuleInput, selectedRules: readonly Rule[] = rule
   const certainFindings = filterApplicableRules(selectedRules, input)
     .flatMap((rule) => runSingleRule(rule, context))
     .filter((finding) => holdsDespitePlaceholders(finding, placeholderPaths))
+    .filter((finding) => !restsOnMissingSetting(finding, input))
   const relevantFindings = removeIrrelevantFindings(certainFindings, input)
   return verifyFixes(relevantFindings, context, placeholderPaths).toSorted(compareSeverity)
 }
@@ -142,6 +145,24 @@ function holdsDespitePlaceholders({ rule: ruleId, paths }: Finding, placeholderP
     if (!mayBePlaceholderKey) return true
   }
   return !paths.some((path) => placeholderPaths.hasPathAncestorOrDescendant(path))
+}
+
+/** One note names the settings that a newer chart lacks, and says that their rules are not checked. */
+function restsOnMissingSetting(
+  { paths, teamName }: Finding,
+  { catalog, overrides, overridesAsWritten = overrides, schemaRejections = [] }: RuleInput,
+): boolean {
+  const isRejectedByHelm = (path: Path): boolean =>
+    schemaRejections.some((rejection) => isSameJson(rejection.path ?? [], path))
+  return (
+    teamName === undefined &&
+    paths.some(
+      (path) =>
+        isInMissingPath(catalog, path) &&
+        getAtPath(overridesAsWritten, path) === undefined &&
+        !isRejectedByHelm(path),
+    )
+  )
 }
 
 /** The rules that judge the backing store or its storage class. */

@@ -3,7 +3,7 @@ import { storeDisplayNames } from '../topology/stores.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
 import { redact, redactTextAndCopies } from '../secrets/redact.ts'
 import { diffValues, getAtPath, isPathPrefix, setAtPath, splitDottedPath } from '../../text/values/tree.ts'
-import { type ChangeEffect, summariseEffect } from './effect.ts'
+import { type ChangeEffect, summariseEffect, isRenderFailure } from './effect.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 import { getReleaseStore } from './effects/stores.ts'
 
@@ -81,7 +81,7 @@ export function findCauseOfEffect(
   // `effect.paths` lists the settings that can cause the effect, the most specific first.
   const mostSpecificPath = effect.paths[0] ?? null
   // A setting that the new chart rejects is the cause, whether or not it has changed.
-  if (effect.name === 'chart-refuses') return mostSpecificPath
+  if (isRenderFailure(effect)) return mostSpecificPath
 
   // Replacing the store changes several settings, which count as one cause. An effect on the pods of etcd is
   // the exception: its cause is a single setting, which is found below.

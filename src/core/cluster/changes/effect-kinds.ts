@@ -153,6 +153,10 @@ const kindsByGroup = {
   },
   refused: {
     'chart-refuses': error(() => t`Helm rejects the new values.`, 'fix-values'),
+    'chart-not-rendered': error(
+      () => t`The wizard cannot render the new values, so the effects are unknown.`,
+      'fix-values',
+    ),
     'value-invalid': error(() => t`This value has an error that must be fixed first.`, 'fix-values'),
     'store-refused': error(() => t`The control plane rejects a different store and exits.`, 'keep-value'),
     'distro-refused': error(

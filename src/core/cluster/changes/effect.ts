@@ -53,6 +53,9 @@ export const createEffect = (
  */
 export const releaseReplacedEffect: ChangeEffect = /* @__PURE__ */ createEffect('release-replaced')
 
+export const isRenderFailure = (effect: ChangeEffect | undefined): boolean =>
+  effect?.name === 'chart-refuses' || effect?.name === 'chart-not-rendered'
+
 /** `effectKinds` lists the worst effects first. */
 const effectNames = Object.keys(effectKinds)
 

@@ -17,6 +17,7 @@ import { listSettingEffects } from './effects/setting-effects.ts'
 import { listScalingEffects } from './effects/scaling-effects.ts'
 import { listDistroChangeEffects } from './effects/distro-effects.ts'
 import { listUncheckedUpgradeEffects } from './unchecked-versions.ts'
+import { isBeyondOurEngine } from '../../text/go/helm-error.ts'
 
 // Lists what happens to a running virtual cluster when its release (`from`) is replaced by one with other
 // values or another chart (`to`): restarts, rejected changes and data loss.
@@ -49,7 +50,12 @@ export function listChangeEffects(
 ): readonly ChangeEffect[] {
   if (to.helmRejections.length > 0) {
     const rejectedPaths = to.helmRejections.map(({ path }) => path).filter((path) => path !== undefined)
-    return [createEffect('chart-refuses', rejectedPaths)]
+    return [
+      createEffect(
+        isBeyondOurEngine(to.helmRejections[0]) ? 'chart-not-rendered' : 'chart-refuses',
+        rejectedPaths,
+      ),
+    ]
   }
   if (isSameRenderedRelease(from, to)) {
     const hasPods = countWorkloadReplicas(findReleaseObjects(to).controlPlane) > 0

@@ -152,6 +152,7 @@ export function findSeriousConsequenceTitle(
 
 export function formatEffectGroupTitle(group: EffectGroup, effects: readonly ChangeEffect[]): string {
   if (group === damageGroup) return t`Revert`
+  if (group === rejectedGroup && hasEffect(effects, 'chart-not-rendered')) return t`Not checked`
   if (group === rejectedGroup && breaksOnlyTeamRules(effects)) return t`Breaks a team rule`
   if (group === rejectedGroup) return canApplyManually(effects) ? t`Manual steps` : t`Rejected`
   return group === 'restarts' ? t`Restarts` : t`Immediately`
@@ -169,7 +170,8 @@ export function formatEffectGroupNote(group: EffectGroup, effects: readonly Chan
   )
   if (wholeChangeEffect) return summariseEffect(wholeChangeEffect.name)
   if (group === damageGroup) return t`This change is not rejected, but it causes damage.`
-  if (group === rejectedGroup) return t`This change does not take effect.`
+  if (group === rejectedGroup && !hasEffect(effects, 'chart-not-rendered'))
+    return t`This change does not take effect.`
   return ''
 }
 
@@ -192,6 +194,7 @@ function breaksOnlyTeamRules(effects: readonly ChangeEffect[]): boolean {
 }
 
 function describeRejections(rejectedCount: number, effects: readonly ChangeEffect[]): string {
+  if (hasEffect(effects, 'chart-not-rendered')) return t`Not checked`
   if (breaksOnlyTeamRules(effects)) return t`Breaks a team rule`
   if (canApplyManually(effects)) {
     return rejectedCount === 1

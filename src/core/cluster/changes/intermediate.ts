@@ -7,7 +7,7 @@ import type { Edit } from '../../config.ts'
 import { isMinorAtLeast, toMinor, isLaterPatchOfSameMinor } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
-import { type ChangeEffect, createEffect } from './effect.ts'
+import { type ChangeEffect, createEffect, isRenderFailure } from './effect.ts'
 import { type Upgrade, analyseUpgrade, combineUpgradeEffects } from './upgrade.ts'
 import { type ValueCorrection, correctHarmfulEffects } from './corrections.ts'
 import { buildIntermediateKubernetesEdit } from './kubernetes-upgrade-path.ts'
@@ -190,7 +190,7 @@ function planUpgrade(
   const corrected = correctDraft(draft, surroundings, charts)
   const upgrade = analyseUpgrade(precedingRelease, corrected.release)
   const effects = [...listIntermediateOnlyEffects(draft, precedingRelease), ...upgrade.effects]
-  const helmRejectionEffects = effects.filter(({ name }) => name === 'chart-refuses')
+  const helmRejectionEffects = effects.filter(isRenderFailure)
   return {
     ...upgrade,
     effects,

@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { diffValues, formatPath, getAtPath, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
 import type { RenderedRelease } from './rendered-release.ts'
+import { describeEngineLimit } from '../../text/go/helm-error.ts'
 
 // After a bad merge, the files have values that Helm has rejected, and an earlier revision still runs.
 // Rejected values have no manifests, so a comparison with them would find no damage.
@@ -69,7 +70,10 @@ const maxNamedSettings = 3
 export function describeRejectedOldValues(runningRelease: RenderedRelease): string | null {
   const { rejectedOriginal, catalog, overrides, helmRejections } = runningRelease
   if (!rejectedOriginal) return null
-  const fact = t`The old values are not what runs: chart ${catalog.chartVersion} rejects them.`
+  const [rejection] = rejectedOriginal.helmRejections
+  const fact =
+    (rejection && describeEngineLimit(rejection)) ??
+    t`The old values are not what runs: chart ${catalog.chartVersion} rejects them.`
   const advice = t`Other settings and the version may differ too. Compare with the output of "helm get values", or with the last revision that was deployed.`
   if (helmRejections.length > 0) return `${fact} ${t`Their manifests cannot be compared.`} ${advice}`
   const names = diffValues(rejectedOriginal.overrides, overrides).map(({ path }) => formatPath(path))

@@ -5,7 +5,13 @@ import { applyMove } from '../../chart/catalog/moves.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
 import { doPathsOverlap, diffValues, isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { type LostProtection, listLostProtections } from './effects/lost-protections.ts'
-import { type ChangeEffect, getEffectGroup, summariseEffect, getEffectRank } from './effect.ts'
+import {
+  type ChangeEffect,
+  getEffectGroup,
+  summariseEffect,
+  getEffectRank,
+  isRenderFailure,
+} from './effect.ts'
 import { type EffectId, type EffectGroup, effectGroups } from './effect-kinds.ts'
 import {
   needsValueCorrection,
@@ -192,10 +198,9 @@ function buildRow(
     path,
     before,
     after: looksUnchanged ? describeInvisibleChange(worstEffect) : after,
-    explanation:
-      worstEffect?.name === 'chart-refuses'
-        ? `${explanation} ${describeHelmRejections(newRelease)}`
-        : explanation,
+    explanation: isRenderFailure(worstEffect)
+      ? `${explanation} ${describeHelmRejections(newRelease)}`
+      : explanation,
     upgradeWorkaround: worstEffect && findUpgradeWorkaround(worstEffect),
     furtherExplanations: [...otherExplanations],
     keepOldValueFix:

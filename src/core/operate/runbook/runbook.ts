@@ -18,6 +18,7 @@ import { buildFirstPodSection, buildUpgradeSection } from './first-pod-and-upgra
 import { buildVerifySection } from './verify.ts'
 import { buildHostlessRunbookSections } from './without-host.ts'
 import { type Runbook, type RunbookSection, type SectionWriter, runbookBlock } from './write.ts'
+import { describeEngineLimit } from '../../text/go/helm-error.ts'
 export { type RunbookBlock, type Runbook, type RunbookSection } from './write.ts'
 export { type RunbookInput } from './runbook-context.ts'
 export { escapeMarkdownText, formatRunbookMarkdown, formatMarkdownTableRow } from './markdown.ts'
@@ -84,7 +85,7 @@ function buildHostedSections(context: RunbookContext): readonly RunbookSection[]
 function buildNoRunbookSection({ view }: RunbookInput): RunbookSection {
   const [rejection] = view.helmRejections
   const reason = rejection
-    ? t`The chart rejects this configuration: ${rejection.message}`
+    ? (describeEngineLimit(rejection) ?? t`The chart rejects this configuration: ${rejection.message}`)
     : t`The chart renders no control plane for this configuration.`
   return { id: 'missing', title: t`No runbook yet`, blocks: [runbookBlock.warning(reason)] }
 }

@@ -1,3 +1,5 @@
+import { t } from '../../../i18n/index.ts'
+
 /** The step at which Helm rejects a chart. */
 export type HelmErrorKind =
   /** A check of the chart itself has called `fail` or `required`. */
@@ -23,4 +25,17 @@ export class HelmError extends Error {
     this.kind = kind
     this.valuesPath = valuesPath
   }
+}
+
+/**
+ * Recognises an error of `createUnsupportedError`, about which Helm's verdict is unknown. It reads the
+ * message, because the kinds are part of the published JSON.
+ */
+export const isBeyondOurEngine = (error: { readonly message: string } | undefined): boolean =>
+  /(?:^|: )template .* is not supported here$/.test(error?.message ?? '')
+
+/** Returns null if Helm would report the error too. */
+export function describeEngineLimit(error: { readonly message: string }): string | null {
+  if (!isBeyondOurEngine(error)) return null
+  return t`The wizard cannot render the chart: ${error.message}. Check the values with "helm template".`
 }

@@ -37,6 +37,7 @@ import {
 import { MarkedValueFactory } from './marked-values.ts'
 import { TracingEvaluator } from './tracing-evaluator.ts'
 import { defaultRenderLimits, WorkBudget } from '../../../core/text/go/template/work-budget.ts'
+import { describeEngineLimit } from '../../../core/text/go/helm-error.ts'
 
 // Renders a Helm chart of the repository, to find the Applications and releases that it creates. The
 // templates run twice: normally for the output, and then with an invisible marker character on each value, to
@@ -82,10 +83,13 @@ export function renderRepositoryChart(
   } catch (error) {
     if (error instanceof NotEvaluatedError || error instanceof TooMuchWorkError) throw error
     const { message } = convertToRenderFailure(error)
-    throw new NotEvaluatedError(t`Helm rejects the chart in ${folder || '.'}: ${message}`, {
-      file: chartYamlPath,
-      line: 1,
-    })
+    throw new NotEvaluatedError(
+      describeEngineLimit({ message }) ?? t`Helm rejects the chart in ${folder || '.'}: ${message}`,
+      {
+        file: chartYamlPath,
+        line: 1,
+      },
+    )
   }
 }
 

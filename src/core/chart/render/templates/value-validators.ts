@@ -1,6 +1,7 @@
 import { marshalGoJson, isTruthyInGo } from '../../../text/go/print.ts'
 import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
 import { type TemplateContext, HelmError } from '../context.ts'
+import { settingsRejectedOnlyBy036 } from '../../facts/patch-settings.ts'
 
 // The validators with which the vCluster chart rejects invalid values, ported to TypeScript. Names in
 // parentheses are the chart's own Helm helpers. A validator throws a HelmError of the kind `fail` where the
@@ -116,8 +117,9 @@ export function isFileLoggingEnabled(context: TemplateContext): boolean {
 export function createRemovedSettingsValidator(
   ...removedPaths: readonly string[]
 ): (context: TemplateContext) => void {
-  return ({ values }) => {
+  return ({ values, acceptsBackports }) => {
     for (const dottedPath of removedPaths) {
+      if (acceptsBackports && settingsRejectedOnlyBy036.includes(dottedPath)) continue
       const path = dottedPath.split('.')
       if (hasSetting(values, path))
         throw new HelmError('fail', `${dottedPath} was removed in chart 0.36`, path)

@@ -13,7 +13,7 @@ import {
   supportFactsDate,
   getTestedKubernetesRange,
 } from '../../../chart/facts/support.ts'
-import { parseMinorNumber, formatChartVersion } from '../../../text/formats/minor.ts'
+import { parseMinorNumber, formatChartVersion, isMinorAtLeast } from '../../../text/formats/minor.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import { kubernetesComponents } from './flags/extra-args.ts'
 import {
@@ -281,6 +281,9 @@ function checkVersionHasImage(context: RuleContext): readonly RawFinding[] {
   const [newestImage] = images
   const oldestVersion = images.at(-1)?.kubeVersion ?? ''
   const newestVersion = newestImage?.kubeVersion ?? ''
+  // A newer package adds only its default to the built-in list, which can leave a gap.
+  if (isMinorAtLeast(`1.${tenantMinor}`, oldestVersion) && isMinorAtLeast(newestVersion, `1.${tenantMinor}`))
+    return []
   const message = t`vCluster ${formatChartVersion(catalog.minor)} supports Kubernetes ${oldestVersion} to ${newestVersion}, not 1.${tenantMinor}.`
   if (!newestImage) return [{ paths: [path], message }]
   return [{ paths: [path], message, fix: buildUseVersionFix(context, newestImage.tag) }]

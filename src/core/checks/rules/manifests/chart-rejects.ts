@@ -4,6 +4,7 @@ import { formatPath, getAtPath } from '../../../text/values/tree.ts'
 import { listObjectsRenderedWithoutPlaceholders } from './rendered-objects.ts'
 import type { Rule, RawFinding, RuleContext, TemplateRejection } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { isBeyondOurEngine } from '../../../text/go/helm-error.ts'
 
 // This rule reports that a template of the chart fails with the user's values. Its finding is hidden if a
 // more specific rule explains the same error.
@@ -13,7 +14,7 @@ export const templateErrorRule: Rule = {
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'Helm cannot render the chart with these values',
-  why: 'A template of the chart fails, so nothing is installed.',
+  why: 'If a template of the chart fails in Helm, nothing is installed.',
   docs: ['https://helm.sh/docs/chart_template_guide/debugging/', 'loft-sh/vcluster chart/templates@v0.36.1'],
   check(context) {
     const rejection = context.renderedChart?.rejection
@@ -44,6 +45,7 @@ function isCausedByPlaceholder(context: RuleContext): boolean {
 /** Explains the error. If exactly one setting of the user causes it, the fix removes that setting. */
 function reportTemplateError({ overrides }: RuleContext, rejection: TemplateRejection): RawFinding {
   const finding = explainTemplateError(overrides, rejection)
+  if (isBeyondOurEngine(rejection)) return { ...finding, title: t`The wizard cannot render this` }
   const onlyPath = finding.paths.length === 1 ? finding.paths[0] : undefined
   if (!onlyPath) return finding
   const userValue = getAtPath(overrides, onlyPath)

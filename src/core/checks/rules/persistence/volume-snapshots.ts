@@ -3,19 +3,15 @@ import { read, splitDottedPath, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { mayHaveBackports } from '../../../chart/catalog/seen-releases.ts'
+import { settingsRejectedOnlyBy036 } from '../../../chart/facts/patch-settings.ts'
+import { supportsSetting } from '../../../chart/catalog/fields.ts'
 
 // These rules check the settings for the VolumeSnapshots of Kubernetes: some were removed from the chart, and
 // two work only together.
 
 /** Charts from 0.36 on reject this setting. */
 const snapshotControllerPath = splitDottedPath('deploy.volumeSnapshotController')
-/** Chart 0.36 rejects these settings, and all later versions accept them again. */
-const pathsRejectedOnlyBy036 = [
-  splitDottedPath('sync.toHost.volumeSnapshots'),
-  splitDottedPath('sync.toHost.volumeSnapshotContents'),
-  splitDottedPath('sync.fromHost.volumeSnapshotClasses'),
-  splitDottedPath('rbac.enableVolumeSnapshotRules'),
-]
 const snapshotSyncPath = splitDottedPath('sync.toHost.volumeSnapshots.enabled')
 const contentSyncPath = splitDottedPath('sync.toHost.volumeSnapshotContents.enabled')
 
@@ -26,7 +22,7 @@ export const volumeSnapshotRules: readonly Rule[] = [
     versions: { from: '0.36' },
     hidesSameSettingFindingsOf: ['chart-refuses'],
     title: 'Volume snapshot settings were removed',
-    why: 'The chart stops if any of these settings exists, even with "enabled: false".',
+    why: 'Charts from 0.36 on reject deploy.volumeSnapshotController, even with "enabled: false". 0.36.0 and 0.36.1 also reject the sync and RBAC settings for volume snapshots.',
     docs: ['loft-sh/vcluster chart/templates/_validate.tpl@v0.36.1'],
     check: checkRemovedSettings,
     examples: {
@@ -60,12 +56,14 @@ export const volumeSnapshotRules: readonly Rule[] = [
   },
 ]
 
-function checkRemovedSettings({ values, chartMinor }: RuleContext): readonly RawFinding[] {
-  const isChart036 = chartMinor === 36
-  const removedPaths = isChart036
-    ? [...pathsRejectedOnlyBy036, snapshotControllerPath]
+function checkRemovedSettings({ values, chartMinor, catalog }: RuleContext): readonly RawFinding[] {
+  const rejectsSync = chartMinor === 36 && !mayHaveBackports(catalog)
+  const removedPaths = rejectsSync
+    ? [...settingsRejectedOnlyBy036.map(splitDottedPath), snapshotControllerPath]
     : [snapshotControllerPath]
-  const removedPathsInUse = removedPaths.filter((path) => getAtPath(values, path) !== undefined)
+  const removedPathsInUse = removedPaths.filter(
+    (path) => getAtPath(values, path) !== undefined && !supportsSetting(catalog, [...path, 'enabled']),
+  )
   if (removedPathsInUse.length === 0) return []
   const settingNames = removedPathsInUse.map((path) => path.join('.')).join(', ')
   return [

@@ -3,6 +3,7 @@ import type { Release } from '../../../config.ts'
 import { readValues } from '../../../text/values/yaml.ts'
 import { findNewEtcdMembers } from './first-member.ts'
 import type { DownloadInput } from './target.ts'
+import { describeEngineLimit } from '../../../text/go/helm-error.ts'
 
 // The warnings that accompany the downloaded files of a virtual cluster, whichever installer they are for.
 
@@ -32,7 +33,10 @@ export function listInstallWarnings({ config, catalog, view }: DownloadInput): r
     )
   const [rejection] = view.helmRejections
   if (rejection)
-    warnings.push(t`The chart rejects these values, so nothing will be installed: ${rejection.message}`)
+    warnings.push(
+      describeEngineLimit(rejection) ??
+        t`The chart rejects these values, so nothing will be installed: ${rejection.message}`,
+    )
   return warnings
 }
 

@@ -13,6 +13,7 @@ import {
 } from './manual-install.ts'
 import { type DownloadFormat, type DownloadFile, type DownloadInput, type DownloadResult } from './target.ts'
 import { listInstallWarnings } from './install-warnings.ts'
+import { describeEngineLimit } from '../../../text/go/helm-error.ts'
 
 // The three download formats that contain the rendered objects instead of a Helm release: all objects in one
 // file, one file per object, and a kustomization. Translated titles are getters, because the language is not
@@ -65,7 +66,11 @@ function buildDownloadIfRendered(
 ): DownloadResult {
   const renderResult = input.view
   const [rejection] = renderResult.helmRejections
-  if (rejection) return { ok: false, message: t`The chart rejects these values: ${rejection.message}` }
+  if (rejection)
+    return {
+      ok: false,
+      message: describeEngineLimit(rejection) ?? t`The chart rejects these values: ${rejection.message}`,
+    }
 
   const manifests: RenderedManifest[] = []
   for (const { source, object } of renderResult.manifests) {

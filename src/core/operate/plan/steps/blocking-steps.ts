@@ -1,10 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Finding } from '../../../checks/engine/rule.ts'
-import { type ChangeEffect, summariseEffect } from '../../../cluster/changes/effect.ts'
+import { type ChangeEffect, summariseEffect, isRenderFailure } from '../../../cluster/changes/effect.ts'
 import { type RenderedRelease, getChartMinor } from '../../../cluster/changes/rendered-release.ts'
 import { describeRejectedOldValues } from '../../../cluster/changes/rejected-values.ts'
 import { runbookBlock } from '../../runbook/write.ts'
 import type { PlanStep } from '../input.ts'
+import { isBeyondOurEngine } from '../../../text/go/helm-error.ts'
 
 // The steps that an upgrade plan shows instead of commands when the change cannot be made. An effect is a
 // consequence that the change would have for the running virtual cluster, such as a loss of data.
@@ -12,7 +13,9 @@ import type { PlanStep } from '../input.ts'
 /** Returns the step that lists why Helm rejects the new values. */
 export const buildRejectedValuesStep = ({ helmRejections }: RenderedRelease): PlanStep => ({
   id: 'fix-values',
-  title: t`Fix the values that Helm rejects`,
+  title: isBeyondOurEngine(helmRejections[0])
+    ? t`The wizard cannot render this`
+    : t`Fix the values that Helm rejects`,
   blocks: runbookBlock.list(helmRejections.map(({ message }) => message)),
 })
 
@@ -60,7 +63,7 @@ export function buildImpossibleUpgradeSteps(
 ): readonly PlanStep[] {
   // If the chart merely refuses the values, the user can still change them by hand. Any other effect makes
   // the upgrade impossible.
-  const effectsWithoutRemedy = unavoidableEffects.filter(({ name }) => name !== 'chart-refuses')
+  const effectsWithoutRemedy = unavoidableEffects.filter((effect) => !isRenderFailure(effect))
   if (effectsWithoutRemedy.length > 0) return effectsWithoutRemedy.map(buildImpossibleChangeStep)
   const rejectionsOrErrors = newRelease.helmRejections.length > 0 ? newRelease.helmRejections : errorFindings
   const reasons = rejectionsOrErrors.map(({ message }) => message)

@@ -124,21 +124,37 @@ const networkFunctions: GoFunctionTable = {
   getHostByName: defineGoFunction(['string'], () => ''),
 }
 
-/** Templates may contain these functions of Helm, but a call fails. */
-const unsupportedFunctionNames = [
+/**
+ * Templates may contain these functions of Helm, but a call fails.
+ * Source: pkg/engine/funcs.go of helm/helm (August 2026), and functions.go of Masterminds/sprig.
+ * @checked 2026-12-31
+ */
+export const unsupportedFunctionNames = [
   'ago',
   'b32dec',
   'b32enc',
   'call',
   'decryptAES',
   'duration',
+  'durationDays',
+  'durationHours',
+  'durationMicroseconds',
+  'durationMilliseconds',
+  'durationMinutes',
+  'durationNanoseconds',
   'durationRound',
+  'durationRoundTo',
+  'durationSeconds',
+  'durationTruncateTo',
+  'durationWeeks',
   'encryptAES',
   'fromToml',
   'hello',
   'htmlDateInZone',
   'js',
   'mustToDate',
+  'mustToDuration',
+  'mustToToml',
   'toDate',
   'toToml',
   'toYamlPretty',
