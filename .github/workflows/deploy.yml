@@ -132,7 +132,7 @@ jobs:
       - id: deployment
         uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
 
-  # New, refused and held-back releases get a pull request. Its branch is never changed again, so it also keeps the work of maintainers.
+  # New, rejected and held-back releases get a pull request. Its branch is never changed again, so it also keeps the work of maintainers.
   news:
     needs: build
     if: github.event_name == 'schedule'

@@ -122,9 +122,9 @@ test('a refused pull request follows the next day, only once, and with files out
   expect(askOrigin('diff', '--name-only', 'main...new-charts-0.99.0')).toBe('scripts/template-digests.json')
 })
 
-test('each refused release gets one pull request, which changes no files', async () => {
+test('each rejected release gets one pull request, which changes no files', async () => {
   for (const version of ['1.0.0', '1.0.0', '1.0.1'])
-    expect(await deploy('schedule', { NEWS: `${version} was refused` })).toMatchObject({ failed: [] })
+    expect(await deploy('schedule', { NEWS: `${version} was rejected` })).toMatchObject({ failed: [] })
   const branches = readFileSync(join(folder, 'calls'), 'utf8').match(/(?<=^pr create --head )\S+/gm)
   expect(branches?.map((branch) => askOrigin('diff', `main...${branch}`))).toEqual(['', ''])
 })

@@ -112,7 +112,7 @@ async function rehearseNewReleases(): Promise<void> {
   ok(proposed.includes('template-digests.json'), 'The pull request lacks the digests of the templates')
   const text = readFileSync(`${calls}.body`, 'utf8')
   console.log(text)
-  match(text, /^\*\*What you must do\*\*\s+- 1\.0\.0 was refused.*\n- \S+ was held back/)
+  match(text, /^\*\*What you must do\*\*\s+- 1\.0\.0 was rejected.*\n- \S+ was held back/)
 
   await visitSite(pages.url, today, unchangedPatch)
   report.push(`  passed: a new visitor starts on ${unchangedPatch}`)

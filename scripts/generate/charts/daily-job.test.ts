@@ -152,10 +152,10 @@ test('the dates of an LTS row are replaced, although the published list has them
 test('a major version and a function that only Helm has are reported as limits of the wizard', async () => {
   const files = await publish(['1.0.0', '0.99.0'], { 'templates/new.yaml': '{{ toNewFormat . }}' })
   expect((await run(files, { renderWithHelm: () => ({ ok: true, docs: [] }) })).problems).toEqual([
-    { version: '1.0.0', state: 'refused', reason: expect.stringContaining('major version') },
+    { version: '1.0.0', state: 'rejected', reason: expect.stringContaining('major version') },
     {
       version: '0.99.0',
-      state: 'refused',
+      state: 'rejected',
       reason: expect.stringMatching(/the wizard cannot: .*toNewFormat/),
     },
   ])

@@ -16,7 +16,7 @@ export interface Job {
 /** Why the wizard does not choose a release, or the site does not offer it. */
 export interface Problem {
   readonly version: string
-  readonly state: 'held back' | 'refused' | 'not checked'
+  readonly state: 'held back' | 'rejected' | 'not checked'
   readonly reason: string
 }
 

@@ -19,7 +19,7 @@ const maxOutputLength = 1500
 const tasksByState: Readonly<Record<Problem['state'], string>> = {
   'held back':
     'Update or adapt the wizard. Until then, users can select it, but the wizard never chooses it.',
-  refused:
+  rejected:
     'Update or adapt the wizard, unless the chart is at fault. Until then, the site does not offer it.',
   'not checked': 'Check the chart repository and Helm if the next run fails too.',
 }

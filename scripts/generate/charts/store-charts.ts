@@ -53,7 +53,7 @@ export async function storeCharts(job: Job): Promise<StoreResult> {
         ? await storePackage(job, engine, version, await load())
         : 'the wizard does not know this major version. Users can open its package like that of a fork'
       if (!reason) return
-      problems.push({ version, state: 'refused', reason })
+      problems.push({ version, state: 'rejected', reason })
       job.warn(`${version}: not offered: ${reason}`)
     } catch (error) {
       problems.push({ version, state: 'not checked', reason: describeError(error) })
