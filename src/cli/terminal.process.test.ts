@@ -37,13 +37,13 @@ describe('the terminal', { timeout: 60_000 }, () => {
   })
 
   it.runIf(existsSync('/dev/full'))('reports a full disk in one line', () => {
-    const { status, stderr } = inShell('"$@" render > /dev/full')
+    const { status, stderr } = inShell('"$@" render --chart 0.36 > /dev/full')
     expect(status).toBe(2)
     expect(stderr).toMatch(/^vcluster-wizard: the output cannot be written: .*ENOSPC.*\n$/)
   })
 
   it('fails if only a part of the output fits', () => {
-    const { status, stderr } = inShell('ulimit -f 1; "$@" render > objects.yaml')
+    const { status, stderr } = inShell('ulimit -f 1; "$@" render --chart 0.36 > objects.yaml')
     expect(status).toBe(2)
     expect(stderr).toMatch(/^vcluster-wizard: the output cannot be written: .*\n$/)
   })

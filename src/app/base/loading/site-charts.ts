@@ -18,7 +18,7 @@ const listFileName = 'index.json'
 /** A cached page must work while its server does not answer. A list that arrives later still applies. */
 const listTimeoutMs = 5000
 
-/** Enough for a package of about 70 kB on a slow mobile connection. */
+/** The first check waits for the package, so a download that hangs must end. */
 const packageTimeoutMs = 15_000
 
 const useChartSource = create<ChartSource>()(() => ({ listed: [], openPackage }))

@@ -183,7 +183,7 @@ function checkSettingsExistInPatch({
   overridesAsWritten,
 }: RuleContext): readonly RawFinding[] {
   // The schema of a package is exact.
-  if (isChartPackageId(catalog.minor)) return []
+  if (isChartPackageId(catalog.minor) && !catalog.isPackageMissing) return []
   const chartPatch = parsePatchNumber(catalog.chartVersion) ?? 0
   const findings: RawFinding[] = []
   for (const { path: dottedPath, since: firstVersion } of settingsAddedInPatches) {
