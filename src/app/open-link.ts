@@ -52,7 +52,7 @@ export async function openLink(fragment: string): Promise<void> {
     return
   }
   const { senderNote = '', omittedContent } = link
-  const configWithPreset = await resolveSavedCharts(withDetectedPreset(link.config))
+  const configWithPreset = await resolveSavedCharts(withDetectedPreset(link.config), { isLink: true })
   // A link that was copied from the address bar may omit a part of the configuration.
   const { config, notice } = await ensureChartAvailable(
     omittedContent ? recordOmittedContent(configWithPreset, omittedContent) : configWithPreset,

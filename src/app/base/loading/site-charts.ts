@@ -96,14 +96,16 @@ async function readCopy(name: string): Promise<Response | undefined> {
  * Moves work that has only a minor version to the newest patch release, and to the package of that release if
  * the built-in chart differs. Returns the same object if nothing changes.
  */
-export async function resolveSavedCharts(config: Config): Promise<Config> {
+export async function resolveSavedCharts(config: Config, { isLink = false } = {}): Promise<Config> {
   await loadChartList()
   const { cluster } = config
   const { previous } = cluster
   const runningChart =
     previous && resolveChartId(previous.chart, previous.version ?? getVersionOfChart(previous.chart))
   const staysOnRunningChart = runningChart && previous.chart === config.chart && !previous.isPatched
-  const chart = staysOnRunningChart ? runningChart : resolveChartId(config.chart, findVersionInHeader(config))
+  // Every link has a header that the page wrote, so it does not show that anyone chose that patch release.
+  const pinnedVersion = isLink ? undefined : findVersionInHeader(config)
+  const chart = staysOnRunningChart ? runningChart : resolveChartId(config.chart, pinnedVersion)
   if (runningChart && runningChart !== previous.chart)
     return { ...config, chart, cluster: { ...cluster, previous: { ...previous, chart: runningChart } } }
   return chart === config.chart ? config : { ...config, chart }
