@@ -91,6 +91,19 @@ test('a new visitor gets the newest patch release, even if its package cannot be
   await expect(page.getByRole('main')).toContainText('so the built-in chart is used')
 })
 
+test('a link from before a patch release opens with that release', async ({ wizard, page }) => {
+  await wizard.openSmall('distro')
+  await page.getByRole('button', { name: 'Share' }).click()
+  const field = page.getByRole('dialog').getByRole('textbox', { name: /link/i }).first()
+  await expect(field).toHaveValue(/^http/)
+  const link = await field.inputValue()
+  const version = `${defaultConfig.chart}.99`
+  await listPackage(page, version)
+  await page.goto('about:blank')
+  await page.goto(link)
+  await expect(page.locator('[data-values-editor]')).toContainText(version)
+})
+
 test('a release that is held back disables the controls whose settings it lacks', async ({
   wizard,
   page,
@@ -105,4 +118,7 @@ test('a release that is held back disables the controls whose settings it lacks'
   await expect(page.getByRole('textbox', { name: 'Control-plane replicas' })).toHaveAccessibleDescription(
     /no longer has/,
   )
+  await wizard.step('Start')
+  await expect(page.getByRole('radio', { name: /^Highly available.*no longer has/ })).toBeDisabled()
+  await expect(page.getByRole('radio', { name: /^Small/ })).toBeEnabled()
 })

@@ -8,6 +8,7 @@ import { createSharedSelector, useWizard } from '../base/state/store.ts'
 import styles from '../../ui/Cards.module.css'
 import { messages } from './messages.ts'
 import { PresetDrawing } from './PresetDrawing.tsx'
+import { useImpossibleAnswers } from '../base/state/use-impossible-answers.ts'
 
 // The cards on the first step with the most common presets. A preset, which the page calls a starting point,
 // is a ready-made configuration such as "Highly available". Choosing a card applies it immediately.
@@ -16,6 +17,7 @@ interface PresetOptionProps {
   readonly preset: Preset
   readonly isChosen: boolean
   readonly chartMinor: string
+  readonly missingSettingReason: string | undefined
 }
 
 interface PresetSelection {
@@ -48,6 +50,10 @@ export function PresetCards({ config }: { readonly config: Config }): React.JSX.
   const presets = deploymentMode
     ? hostlessPresets.filter((preset) => preset.deploymentMode === deploymentMode)
     : mainPresets
+  const impossibleAnswers = useImpossibleAnswers(
+    'preset',
+    presets.map(({ id }) => id),
+  )
   return (
     <fieldset className={styles['cards']}>
       <legend>{messages.startingPointQuestion()}</legend>
@@ -57,6 +63,7 @@ export function PresetCards({ config }: { readonly config: Config }): React.JSX.
           preset={preset}
           isChosen={preset.id === chosenId}
           chartMinor={config.chart}
+          missingSettingReason={impossibleAnswers.get(preset.id)}
         />
       ))}
     </fieldset>
@@ -72,7 +79,8 @@ export function usePresetSelection(): PresetSelection {
   return { ...selection, chosenId: queuedPresetId ?? selection.chosenId }
 }
 
-function PresetCard({ preset, isChosen, chartMinor }: PresetOptionProps): React.JSX.Element {
+function PresetCard(props: PresetOptionProps): React.JSX.Element {
+  const { preset, isChosen, missingSettingReason } = props
   const isEdited = usePresetSelection().isEdited && isChosen
   const needsHostCluster = !preset.deploymentMode
   const resourcesLabel = needsHostCluster ? (
@@ -80,26 +88,31 @@ function PresetCard({ preset, isChosen, chartMinor }: PresetOptionProps): React.
   ) : null
   return (
     <label className={joinClassNames(styles['card'], styles['preset'])}>
-      <PresetRadio preset={preset} isChosen={isChosen} chartMinor={chartMinor} />
+      <PresetRadio {...props} />
       <PresetDrawing preset={preset} />
       <span className={styles['tick']}>
         <Icon name="check" size={12} />
       </span>
       <b>{translate(preset.title)}</b>
-      <small>{translate(preset.summary)}</small>
+      <small>{missingSettingReason ?? translate(preset.summary)}</small>
       {isEdited ? <EditedLabel /> : resourcesLabel}
     </label>
   )
 }
 
-export function PresetRadio({ preset, isChosen, chartMinor }: PresetOptionProps): React.JSX.Element {
+export function PresetRadio({
+  preset,
+  isChosen,
+  chartMinor,
+  missingSettingReason,
+}: PresetOptionProps): React.JSX.Element {
   return (
     <input
       type="radio"
       name="starting-point"
       value={preset.id}
       checked={isChosen}
-      disabled={isChartTooOldForPreset(preset, chartMinor)}
+      disabled={missingSettingReason !== undefined || isChartTooOldForPreset(preset, chartMinor)}
       onChange={() => dispatchAnswer('preset', preset.id)}
     />
   )

@@ -12,6 +12,7 @@ import {
 } from './PresetCards.tsx'
 import { messages } from './messages.ts'
 import styles from './Options.module.css'
+import { useImpossibleAnswers } from '../base/state/use-impossible-answers.ts'
 
 /**
  * The list "More starting points" on the first step. It offers the starting points for special purposes,
@@ -20,16 +21,26 @@ import styles from './Options.module.css'
 export default function SpecialPresetList(): React.JSX.Element {
   const chartMinor = useWizard((state) => state.config.chart)
   const { chosenId, isEdited } = usePresetSelection()
+  const impossibleAnswers = useImpossibleAnswers(
+    'preset',
+    specialPresets.map(({ id }) => id),
+  )
   const fieldToFill = specialPresets.find(({ id }) => id === chosenId)?.valueToFillIn
   return (
     <div role="radiogroup" aria-label={messages.moreStartingPoints()} className={styles['options']}>
       {specialPresets.map((preset) => {
         const isChosen = preset.id === chosenId
+        const reason = impossibleAnswers.get(preset.id)
         return (
           <label key={preset.id}>
-            <PresetRadio preset={preset} isChosen={isChosen} chartMinor={chartMinor} />
+            <PresetRadio
+              preset={preset}
+              isChosen={isChosen}
+              chartMinor={chartMinor}
+              missingSettingReason={reason}
+            />
             <span>
-              {translate(preset.title)} <small>{describePreset(preset, chartMinor)}</small>
+              {translate(preset.title)} <small>{reason ?? describePreset(preset, chartMinor)}</small>
             </span>
             {isChosen && isEdited ? (
               <EditedLabel />

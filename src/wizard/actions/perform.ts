@@ -27,6 +27,7 @@ import { changeAnswer } from './change-answer.ts'
 import { updateSetUps } from './update-set-ups.ts'
 import { changeAnswerWithRebase, buildSettingQuestion } from './rebase.ts'
 import { omitRemovedSettings } from '../../core/chart/releases/removed-settings.ts'
+import { explainImpossiblePreset } from '../steps/start/impossible-preset.ts'
 
 // The entry point of the wizard's logic: `performAction` takes a config and a user action, and returns the
 // new config.
@@ -63,6 +64,7 @@ export function explainImpossibleAnswer(
   environment: ActionEnvironment,
 ): string | null {
   const catalog = environment.getCatalog(config.chart)
+  if (action.question === presetQuestion.id) return explainImpossiblePreset(config, action.answer, catalog)
   const newConfig = runActionHandler(config, action, {}, environment)
   const missingPaths = diffValues(config.overrides, newConfig.overrides)
     .filter(({ path, after }) => after !== undefined && explainMissingSetting(catalog, path))

@@ -1,7 +1,7 @@
 import { useDeferredValue, useMemo } from 'react'
 import type { AnswerAction } from '../../../wizard/actions/action.ts'
-import { loadedActionsModule, pageActionEnvironment } from '../../base/state/dispatch.ts'
-import { useStableValue, useWizard } from '../../base/state/store.ts'
+import { loadedActionsModule, pageActionEnvironment } from './dispatch.ts'
+import { useStableValue, useWizard } from './store.ts'
 
 /** Returns the reason for each answer that needs a setting which the selected chart no longer has. */
 export function useImpossibleAnswers(
