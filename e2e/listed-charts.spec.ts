@@ -101,7 +101,7 @@ test('a link from before a patch release opens with that release', async ({ wiza
   await listPackage(page, version)
   await page.goto('about:blank')
   await page.goto(link)
-  await expect(page.locator('[data-values-editor]')).toContainText(version)
+  await expect(page.locator('[data-values-editor]')).toContainText(`Small, vCluster ${version}`)
 })
 
 test('a release that is held back disables the controls whose settings it lacks', async ({

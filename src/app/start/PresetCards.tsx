@@ -8,7 +8,7 @@ import { createSharedSelector, useWizard } from '../base/state/store.ts'
 import styles from '../../ui/Cards.module.css'
 import { messages } from './messages.ts'
 import { PresetDrawing } from './PresetDrawing.tsx'
-import { useImpossibleAnswers } from '../base/state/use-impossible-answers.ts'
+import { useImpossibleAnswers } from '../base/form/use-impossible-answers.ts'
 
 // The cards on the first step with the most common presets. A preset, which the page calls a starting point,
 // is a ready-made configuration such as "Highly available". Choosing a card applies it immediately.

@@ -12,7 +12,7 @@ import {
 } from './PresetCards.tsx'
 import { messages } from './messages.ts'
 import styles from './Options.module.css'
-import { useImpossibleAnswers } from '../base/state/use-impossible-answers.ts'
+import { useImpossibleAnswers } from '../base/form/use-impossible-answers.ts'
 
 /**
  * The list "More starting points" on the first step. It offers the starting points for special purposes,

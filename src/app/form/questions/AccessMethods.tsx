@@ -30,7 +30,7 @@ import { LoadBalancerScheme } from './LoadBalancerScheme.tsx'
 import { formMessages } from '../messages.ts'
 import { RadioRows } from './RadioRows.tsx'
 import { accessQuestion } from '../../../wizard/steps/access/access-question.ts'
-import { useImpossibleAnswers } from '../../base/state/use-impossible-answers.ts'
+import { useImpossibleAnswers } from '../../base/form/use-impossible-answers.ts'
 
 // The main question of the Access step: how clients reach the API of the virtual cluster, such as through a
 // load balancer or an Ingress.

@@ -18,7 +18,7 @@ import {
 } from './failure-previews.ts'
 import pageStyles from '../StepPage.module.css'
 import { Prose } from '../../../ui/Prose.tsx'
-import { useImpossibleAnswers } from '../../base/state/use-impossible-answers.ts'
+import { useImpossibleAnswers } from '../../base/form/use-impossible-answers.ts'
 
 // The cards on the High availability step that ask how many nodes may fail: none, one or two. Each card
 // previews the nodes and pods that its answer needs.

@@ -10,7 +10,7 @@ import { useWizard, waitForState } from '../../base/state/store.ts'
 import styles from '../StepPage.module.css'
 import { RichText } from '../../../ui/Text.tsx'
 import { goToSettingField } from '../../base/routing/open-field.ts'
-import { useImpossibleAnswers } from '../../base/state/use-impossible-answers.ts'
+import { useImpossibleAnswers } from '../../base/form/use-impossible-answers.ts'
 
 // A button on the Isolation step. It turns on all limits for tenants who share nodes, or turns them off
 // again.

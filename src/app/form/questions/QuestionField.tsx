@@ -15,7 +15,7 @@ import { StepIdContext } from '../fields/FieldFindings.tsx'
 import { FieldFrame } from '../fields/FieldFrame.tsx'
 import { findDefaultAnswer } from '../shown.ts'
 import { FieldLayoutContext } from '../fields/field-layout.ts'
-import { useImpossibleAnswers } from '../../base/state/use-impossible-answers.ts'
+import { useImpossibleAnswers } from '../../base/form/use-impossible-answers.ts'
 
 // The form field for a multiple-choice question, whose answers each set several values. It is a switch, a
 // drop-down or a row of buttons.

@@ -1,7 +1,7 @@
 import { useDeferredValue, useMemo } from 'react'
 import type { AnswerAction } from '../../../wizard/actions/action.ts'
-import { loadedActionsModule, pageActionEnvironment } from './dispatch.ts'
-import { useStableValue, useWizard } from './store.ts'
+import { loadedActionsModule, pageActionEnvironment } from '../state/dispatch.ts'
+import { useStableValue, useWizard } from '../state/store.ts'
 
 /** Returns the reason for each answer that needs a setting which the selected chart no longer has. */
 export function useImpossibleAnswers(
