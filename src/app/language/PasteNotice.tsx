@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react'
+import { useEffect, useLayoutEffect, useRef } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useWizard } from '../base/state/store.ts'
@@ -12,7 +12,7 @@ import { Prose } from '../../ui/Prose.tsx'
 export default function PasteNotice(): React.JSX.Element {
   const lastPaste = useLastPaste()
   const paste = useWizard(({ config }) => (config === lastPaste?.config ? lastPaste : null))
-  useEffect(() => {
+  useLayoutEffect(() => {
     document.addEventListener('paste', handlePlainEditorPaste)
     return () => document.removeEventListener('paste', handlePlainEditorPaste)
   }, [])

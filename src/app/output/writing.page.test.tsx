@@ -29,14 +29,17 @@ test('edits text on a phone and keeps the last valid values and all input if it 
   expect(values()).toBe(`${text}sync: [\n  ]\n`)
 })
 
-test('offers to clean up text that was copied with surrounding text', async () => {
+test('cleans up a paste from a terminal, and offers that again after Paste as text', async () => {
   const { user, values } = await openPage({ at: 'high-availability', width: 390 })
   await user.click(await screen.findByRole('button', { name: 'Edit' }))
   await user.click(screen.getByRole('textbox', { name: 'values.yaml' }))
+  await screen.findByTestId('paste-notice')
   await user.paste(`$ cat vcluster.yaml\n${text}`)
-  const alert = await screen.findByRole('alert')
-  expect(alert.textContent).toMatch(/command line/)
-  await user.click(screen.getByRole('button', { name: 'Clean up the copied text' }))
+  expect(values()).toBe(text)
+  await user.click(await screen.findByRole('button', { name: 'Paste as text' }))
+  const cleanUp = await screen.findByRole('button', { name: 'Clean up the copied text' })
+  expect(screen.getByRole('alert').textContent).toMatch(/command line/)
+  await user.click(cleanUp)
   expect(values()).toBe(text)
 })
 
