@@ -40,7 +40,10 @@ export function formatRunbookMarkdown({ title, sections }: Runbook, headingLevel
   const hasCommands = sections.some(({ blocks }) => blocks.some(({ kind }) => kind === 'command'))
   if (hasCommands) paragraphs.push(describeRequiredShell())
   for (const section of sections) {
-    paragraphs.push(formatHeading(section.title, headingLevel + 1), ...section.blocks.map(formatBlock))
+    paragraphs.push(
+      formatHeading(section.title, headingLevel + 1),
+      ...section.blocks.map((block) => formatBlock(block, headingLevel + 2)),
+    )
   }
   return `${paragraphs.join('\n\n')}\n`
 }
@@ -82,7 +85,9 @@ function formatCommandBlock({ text, note }: RunbookCommandBlock): string {
   return note === undefined ? code : `${code}\n\n${escapeMarkdownText(note)}`
 }
 
-function formatBlock(block: RunbookBlock): string {
+function formatBlock(block: RunbookBlock, headingLevel: number): string {
+  if (block.kind === 'text' && block.stepNumber !== undefined)
+    return `${'#'.repeat(headingLevel)} ${block.stepNumber}. ${escapeMarkdownText(block.text)}`
   if (block.kind === 'text') return escapeMarkdownText(block.text)
   if (block.kind === 'warning') return `> **${t`Warning`}:** ${escapeMarkdownText(block.text)}`
   if (block.kind === 'list') return block.items.map((item) => `- ${escapeMarkdownText(item)}`).join('\n')

@@ -20,6 +20,8 @@ interface RunbookTextBlock {
   readonly text: string
   /** The text makes no sense without the next block. */
   readonly introducesNextBlock?: true
+  /** The text is the heading of this step in a numbered sequence. */
+  readonly stepNumber?: number
 }
 
 /** A part of a section. Texts are plain, without Markdown or HTML. */
