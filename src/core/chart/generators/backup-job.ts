@@ -1,10 +1,12 @@
-import { snapshotScript, saveBackupScriptsByStorage } from './backup-scripts.ts'
+import { etcdSnapshotScript, saveScriptBuildersByStorage, sqliteSnapshotScript } from './backup-scripts.ts'
 
-// Generates a CronJob that takes snapshots of deployed etcd and saves them on a volume or in S3. Saved jobs
-// are compared with this text to tell whether the user edited them, so even its spacing must not change.
+// Generates a CronJob that takes snapshots of deployed etcd or SQLite, and saves them on a volume or in S3.
+// Saved jobs are compared with this text to tell whether the user edited them, so even its spacing must not
+// change.
 
 /** The user's settings for the backup job. */
 export interface BackupJob {
+  readonly store: 'deployed-etcd' | 'sqlite'
   readonly storage: 'volume' | 's3'
   /** A cron expression. */
   readonly schedule: string
@@ -24,9 +26,10 @@ export interface BackupJob {
 }
 
 /** The name of a setting that the user types as text, such as `schedule` or `bucket`. */
-export type BackupSettingName = Exclude<keyof BackupJob, 'storage' | 'isOpenShift'>
+export type BackupSettingName = Exclude<keyof BackupJob, 'store' | 'storage' | 'isOpenShift'>
 
 export const defaultBackupJob: BackupJob = {
+  store: 'deployed-etcd',
   storage: 'volume',
   schedule: '0 3 * * *',
   keep: '14',
@@ -52,7 +55,10 @@ export const backupSettingPatterns: Readonly<Record<BackupSettingName, RegExp>> 
   secret: /^(?:[a-z0-9](?:[-.a-z0-9]*[a-z0-9])?)?$/,
 }
 
-export const backupAppLabel = 'vcluster-etcd-backup'
+export const backupAppLabels: Readonly<Record<BackupJob['store'], string>> = {
+  'deployed-etcd': 'vcluster-etcd-backup',
+  sqlite: 'vcluster-sqlite-backup',
+}
 
 /** Kubernetes accepts 52 characters in the name of a CronJob, and `-backup` takes 7. */
 const maxReleaseNameLength = 45
@@ -67,9 +73,8 @@ export const getBackupCronJobName = (releaseName: string): string =>
 export const getBackupClaimName = (releaseName: string): string => `${releaseName}-backups`
 
 /**
- * Builds the CronJob as a Helm template, so that it adapts to the release name and to etcd's members, image
- * and nodes. It defines two variables for the parts below: `$etcd` is the `statefulSet` section of deployed
- * etcd, and `$mirror` is the user's image registry, if any. `npm run test:rehearsal` tests the job.
+ * Builds the CronJob as a Helm template, so that it adapts to the release name and to the store's pods and
+ * nodes. `npm run test:rehearsal` tests the job.
  * @checked 2026-12-28
  */
 export function buildBackupJobManifest(job: BackupJob): string {
@@ -79,8 +84,7 @@ metadata:
   name: {{ .Release.Name | trunc ${maxReleaseNameLength} }}-backup
   namespace: {{ .Release.Namespace }}
 spec:
-  {{- $etcd := .Values.controlPlane.backingStore.etcd.deploy.statefulSet }}
-  {{- $mirror := .Values.controlPlane.advanced.defaultImageRegistry }}
+  ${indentNextLines(2, partsByStore[job.store].variables)}
   schedule: ${JSON.stringify(job.schedule)}
   concurrencyPolicy: Forbid
   successfulJobsHistoryLimit: 1
@@ -97,44 +101,47 @@ spec:
 function formatPodTemplate(job: BackupJob): string {
   // OpenShift assigns the user ID itself. Elsewhere, the job runs with a fixed ID that is not root.
   const userFields = job.isOpenShift ? '' : 'runAsUser: 65532, fsGroup: 65532, '
+  const parts = partsByStore[job.store]
   return `metadata:
-  labels: {app: ${backupAppLabel}, release: {{ .Release.Name | quote }}}
+  labels: {app: ${backupAppLabels[job.store]}, release: {{ .Release.Name | quote }}}
 spec:
   restartPolicy: Never
-  serviceAccountName: {{ .Values.controlPlane.advanced.serviceAccount.name | default (print "vc-" .Release.Name) }}
+  serviceAccountName: {{ ${parts.controlPlane}.advanced.serviceAccount.name | default (print "vc-" .Release.Name) }}
   automountServiceAccountToken: false
   enableServiceLinks: false
-  nodeSelector: {{ toJson $etcd.scheduling.nodeSelector }}
-  tolerations: {{ toJson $etcd.scheduling.tolerations }}
+  nodeSelector: {{ toJson ${parts.statefulSet}.scheduling.nodeSelector }}
+  tolerations: {{ toJson ${parts.statefulSet}.scheduling.tolerations }}
   securityContext: {runAsNonRoot: true, ${userFields}seccompProfile: {type: RuntimeDefault}}
   initContainers:
-  ${indentNextLines(2, shellInstallerContainer)}
-  ${indentNextLines(2, formatSnapshotContainer())}
+  ${indentNextLines(2, parts.initContainers)}
   containers:
   ${indentNextLines(2, formatSavingContainer(job))}
   volumes:
   ${indentNextLines(2, formatVolumes(job))}`
 }
 
-const busyboxImage = '{{ $mirror | default "docker.io" }}/library/busybox:1.37.0-musl'
+export const busyboxRepositoryAndTag = 'library/busybox:1.37.0-musl'
+const busyboxImage = `{{ $mirror | default "docker.io" }}/${busyboxRepositoryAndTag}`
 const rcloneImage = '{{ $mirror | default "docker.io" }}/rclone/rclone:1.73.3'
+
+/** The first container defines these YAML anchors and `scratch`, and the other containers reuse them. */
+const anchoredContainerFields = `securityContext: &restricted {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+resources: &resources
+  requests: {cpu: 50m, memory: 128Mi, ephemeral-storage: 400Mi}
+  limits: {cpu: 500m, memory: 1Gi, ephemeral-storage: 8Gi}`
 
 /**
  * Not every image of etcd has a shell, so the first container copies a static BusyBox into the scratch
- * volume. It also defines the YAML anchors `scratch`, `restricted` and `resources`, which the other
- * containers reuse.
+ * volume.
  */
 const shellInstallerContainer = `- name: shell
   image: ${busyboxImage}
   command: [sh, -ec, mkdir /scratch/bin; cp /bin/busybox /scratch/bin; /scratch/bin/busybox --install -s /scratch/bin]
   volumeMounts: [&scratch {name: scratch, mountPath: /scratch}]
-  securityContext: &restricted {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-  resources: &resources
-    requests: {cpu: 50m, memory: 128Mi, ephemeral-storage: 400Mi}
-    limits: {cpu: 500m, memory: 1Gi, ephemeral-storage: 8Gi}`
+  ${indentNextLines(2, anchoredContainerFields)}`
 
 /** The second container runs in the image of etcd, and writes a snapshot to the scratch volume. */
-function formatSnapshotContainer(): string {
+function formatEtcdSnapshotContainer(): string {
   const memberHostname =
     '{{ $.Release.Name }}-etcd-{{ . }}.{{ $.Release.Name }}-etcd-headless.{{ $.Release.Namespace }}'
   return `- name: snapshot
@@ -143,13 +150,70 @@ function formatSnapshotContainer(): string {
   - /scratch/bin/sh
   - -ec
   - |
-    ${indentNextLines(4, snapshotScript)}
+    ${indentNextLines(4, etcdSnapshotScript)}
   env:
   - name: MEMBERS
     value:{{ range until (int $etcd.highAvailability.replicas) }} ${memberHostname}{{ end }}
   volumeMounts: [*scratch, {name: pki, mountPath: /pki}]
   securityContext: *restricted
   resources: *resources`
+}
+
+/** The image is used for its kubectl. Only this container gets the token of the service account. */
+const sqliteSnapshotContainer = `- name: snapshot
+  image: {{ $mirror | default "ghcr.io" }}/loft-sh/vcluster-cli:{{ .Chart.Version }}
+  command:
+  - sh
+  - -ec
+  - |
+    ${indentNextLines(4, sqliteSnapshotScript)}
+  volumeMounts:
+  - &scratch {name: scratch, mountPath: /scratch}
+  - {name: token, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}
+  ${indentNextLines(2, anchoredContainerFields)}`
+
+/** The parts of the manifest that depend on the store. */
+interface StoreParts {
+  /** Defines the variables of the template. `$mirror` is the user's image registry, if any. */
+  readonly variables: string
+  /** The template's expression for the section `controlPlane`. */
+  readonly controlPlane: string
+  /** The template's expression for the section `statefulSet` of the pods that have the data. */
+  readonly statefulSet: string
+  readonly initContainers: string
+  readonly credentialsVolume: string
+  readonly fileSuffix: string
+}
+
+const partsByStore: Readonly<Record<BackupJob['store'], StoreParts>> = {
+  'deployed-etcd': {
+    variables: `{{- $etcd := .Values.controlPlane.backingStore.etcd.deploy.statefulSet }}
+{{- $mirror := .Values.controlPlane.advanced.defaultImageRegistry }}`,
+    controlPlane: '.Values.controlPlane',
+    statefulSet: '$etcd',
+    initContainers: `${shellInstallerContainer}\n${formatEtcdSnapshotContainer()}`,
+    credentialsVolume: `- name: pki
+  secret:
+    secretName: {{ .Release.Name }}-certs
+    items:
+    - {key: etcd-ca.crt, path: ca.crt}
+    - {key: etcd-healthcheck-client.crt, path: client.crt}
+    - {key: etcd-healthcheck-client.key, path: client.key}`,
+    fileSuffix: '.db',
+  },
+  sqlite: {
+    variables: `{{- $plane := .Values.controlPlane }}
+{{- $mirror := $plane.advanced.defaultImageRegistry }}`,
+    controlPlane: '$plane',
+    statefulSet: '$plane.statefulSet',
+    initContainers: sqliteSnapshotContainer,
+    credentialsVolume: `- name: token
+  projected:
+    sources:
+    - serviceAccountToken: {path: token}
+    - configMap: {name: kube-root-ca.crt}`,
+    fileSuffix: '.tar.gz',
+  },
 }
 
 /** The last container saves the snapshot on the backup volume or in S3, and deletes old backups. */
@@ -164,7 +228,7 @@ function formatSavingContainer(job: BackupJob): string {
   - sh
   - -ec
   - |
-    ${indentNextLines(4, saveBackupScriptsByStorage[job.storage])}
+    ${indentNextLines(4, saveScriptBuildersByStorage[job.storage](partsByStore[job.store].fileSuffix))}
   env:
   - {name: NAME, value: {{ .Release.Name | quote }}}
   ${formatEnvItem('KEEP', job.keep)}
@@ -195,13 +259,7 @@ function listS3EnvironmentLines(job: BackupJob): readonly string[] {
 
 function formatVolumes(job: BackupJob): string {
   const commonVolumes = `- {name: scratch, emptyDir: {}}
-- name: pki
-  secret:
-    secretName: {{ .Release.Name }}-certs
-    items:
-    - {key: etcd-ca.crt, path: ca.crt}
-    - {key: etcd-healthcheck-client.crt, path: client.crt}
-    - {key: etcd-healthcheck-client.key, path: client.key}`
+${partsByStore[job.store].credentialsVolume}`
   if (job.storage === 's3') return commonVolumes
   // The claim is not part of the release, so only a comment can record the size that the user chose.
   const sizeComment = job.size === '' ? '' : ` # size: ${job.size}`

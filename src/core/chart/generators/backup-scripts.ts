@@ -1,5 +1,6 @@
-// The shell scripts of the CronJob that backs up etcd. The first writes a snapshot to `/scratch/snapshot`;
-// the second saves it on a volume or in S3, and deletes old backups. They read these environment variables:
+// The shell scripts of the CronJob that backs up etcd or SQLite. The first writes a snapshot to
+// `/scratch/snapshot`; the second saves it on a volume or in S3, and deletes old backups. They read these
+// environment variables:
 //
 //   MEMBERS   the host names of the etcd members
 //   NAME      the name of the release
@@ -24,7 +25,7 @@ const verifyChecksumScript = joinLines(
   `test "$(${computeActualChecksum})" = "$sum  -" || { echo "The snapshot is damaged." >&2; exit 1; }`,
 )
 
-export const snapshotScript = joinLines(
+export const etcdSnapshotScript = joinLines(
   // The image of etcd only has to provide etcdctl. An earlier container put BusyBox into `/scratch/bin`.
   'PATH=/scratch/bin:$PATH',
   'etcdctl version >&2',
@@ -39,6 +40,22 @@ export const snapshotScript = joinLines(
   verifyChecksumScript,
 )
 
+/** Runs `/vcluster snapshot` inside the control plane, which needs neither a licence nor Helm's record. */
+export const sqliteSnapshotScript = joinLines(
+  // The image sets KUBECONFIG to a file that only root can read.
+  'unset KUBECONFIG; cd /scratch',
+  'fail() { echo "$1" >&2; exit 1; }',
+  // The Service finds the pod of a StatefulSet and of a Deployment.
+  "kubectl exec service/{{ .Release.Name }} --namespace={{ .Release.Namespace }} --container=syncer -- sh -ec '",
+  '  file=$(mktemp); trap "rm -f $file" EXIT',
+  '  VCLUSTER_STORAGE_OPTIONS=$(printf "$0" "$file" | base64 | tr -d "\\n") /vcluster snapshot >&2',
+  `  cat "$file"' '{"type":"container","container":{"path":"%s"}}' > snapshot ||`,
+  '  fail "The control plane gave no snapshot. Is it running?"',
+  'gzip -t snapshot || fail "The snapshot is damaged."',
+  // These keys exist once the control plane has synced its first object.
+  'tar -tzf snapshot | grep -c vcluster/mappings/ || fail "The snapshot is incomplete."',
+)
+
 /**
  * Sets `$folder` to the path of the backups, in the notation of rclone, the program that uploads them. For
  * example, `s3://backups/etcd/` gives `:s3:backups/etcd/NAMESPACE`.
@@ -48,23 +65,25 @@ export const s3FolderScript = joinLines(
   `folder=:s3:$(printf %s "$BUCKET" | sed 's,^s3://,,; s,/$,,')/{{ .Release.Namespace }}`,
 )
 
-const commonDefinitions = joinLines(
-  // `$new` is the file name of the new backup, such as `team-a-20261231-030000.db`.
-  'new=$NAME-$(date -u +%Y%m%d-%H%M%S).db',
-  'warn() { echo "Warning: the backup was stored, but $1." >&2; }',
-)
+const buildCommonDefinitions = (fileSuffix: string) =>
+  joinLines(
+    // `$new` is the file name of the new backup, such as `team-a-20261231-030000.db`.
+    `new=$NAME-$(date -u +%Y%m%d-%H%M%S)${fileSuffix}`,
+    'warn() { echo "Warning: the backup was stored, but $1." >&2; }',
+  )
 
 const reportMismatch = 'echo "The stored backup differs from the snapshot." >&2'
 
-const saveOnVolumeScript = joinLines(
-  commonDefinitions,
-  // The copy has a temporary name until it is on the disk and verified.
-  'cd /backups; umask 077; rm -f .partial',
-  'cp /scratch/snapshot .partial; sync .partial',
-  `cmp /scratch/snapshot .partial || { ${reportMismatch}; exit 1; }`,
-  'chmod g+r .partial; mv .partial "$new"; sync .',
-  buildPruneScript({ listCommand: 'ls', removeCommand: 'rm "$old"' }),
-)
+const buildSaveOnVolumeScript = (fileSuffix: string) =>
+  joinLines(
+    buildCommonDefinitions(fileSuffix),
+    // The copy has a temporary name until it is on the disk and verified.
+    'cd /backups; umask 077; rm -f .partial',
+    'cp /scratch/snapshot .partial; sync .partial',
+    `cmp /scratch/snapshot .partial || { ${reportMismatch}; exit 1; }`,
+    'chmod g+r .partial; mv .partial "$new"; sync .',
+    buildPruneScript({ fileSuffix, listCommand: 'ls', removeCommand: 'rm "$old"' }),
+  )
 
 // The next three constants are flags for the upload with rclone. They make the upload work with a bucket that
 // is encrypted with KMS, and with credentials that may only write and list. Sources: rclone/rclone
@@ -102,34 +121,38 @@ const verifyUploadScript = joinLines(
   `cmp snapshot copy || { ${reportMismatch}; rclone deletefile "$folder/$new"; exit 1; }`,
 )
 
-const saveInS3Script = joinLines(
-  commonDefinitions,
-  s3FolderScript,
-  'cd /scratch',
-  `rclone copyto snapshot "$folder/$new" ${ignoreEtagFlags} \\`,
-  `  ${noHeadRequestFlags} ${singlePartFlags}`,
-  verifyUploadScript,
-  buildPruneScript({
-    listCommand: 'rclone lsf "$folder/"',
-    removeCommand: 'rclone deletefile "$folder/$old"',
-  }),
-)
+const buildSaveInS3Script = (fileSuffix: string) =>
+  joinLines(
+    buildCommonDefinitions(fileSuffix),
+    s3FolderScript,
+    'cd /scratch',
+    `rclone copyto snapshot "$folder/$new" ${ignoreEtagFlags} \\`,
+    `  ${noHeadRequestFlags} ${singlePartFlags}`,
+    verifyUploadScript,
+    buildPruneScript({
+      fileSuffix,
+      listCommand: 'rclone lsf "$folder/"',
+      removeCommand: 'rclone deletefile "$folder/$old"',
+    }),
+  )
 
 /** Neither script deletes old backups before it has verified the saved copy. */
-export const saveBackupScriptsByStorage = { volume: saveOnVolumeScript, s3: saveInS3Script }
+export const saveScriptBuildersByStorage = { volume: buildSaveOnVolumeScript, s3: buildSaveInS3Script }
 
 /**
  * Builds the end of a script, which runs `removeCommand` for each surplus backup `$old`. If a bucket forbids
  * deleting, the job still succeeds.
  */
 function buildPruneScript({
+  fileSuffix,
   listCommand,
   removeCommand,
 }: {
+  fileSuffix: string
   listCommand: string
   removeCommand: string
 }): string {
-  const selectOwnBackups = 'grep -Ex "$NAME-[0-9]{8}-[0-9]{6}[.]db"'
+  const selectOwnBackups = `grep -Ex "$NAME-[0-9]{8}-[0-9]{6}${fileSuffix.replaceAll('.', '[.]')}"`
   const excludeNewBackup = 'grep -vx "$new"'
   // `tail` starts at line KEEP, so it spares KEEP - 1 backups. With the new one, KEEP remain.
   const excludeMostRecent = 'sort -r | tail -n "+$KEEP"'

@@ -7,7 +7,7 @@ import {
 import { getAtPath, read } from '../../text/values/tree.ts'
 import type { Platform } from '../facts/platform.ts'
 import {
-  backupAppLabel,
+  backupAppLabels,
   type BackupJob,
   type BackupSettingName,
   chooseS3Provider,
@@ -15,7 +15,7 @@ import {
 } from './backup-job.ts'
 import { formatFlowValue } from '../../text/values/patch/format-value.ts'
 
-// Reads and edits the settings of the etcd backup CronJob in the text of its manifest. The user may have
+// Reads and edits the settings of the backup CronJob in the text of its manifest. The user may have
 // changed that text by hand, so each edit touches only the lines that it must.
 
 const podTemplatePath = ['spec', 'jobTemplate', 'spec', 'template']
@@ -54,17 +54,28 @@ const etcdNodeSelectorPattern = /^(?<indent> +)nodeSelector: \{\{ toJson \$etcd/
  * does not add a second one.
  */
 export function isBackupJob(manifest: string): boolean {
-  if (!manifest.includes(backupAppLabel)) return false
+  return findLabelledStore(manifest) !== undefined
+}
+
+const backupStores = Object.keys(backupAppLabels) as BackupJob['store'][]
+
+function findLabelledStore(manifest: string): BackupJob['store'] | undefined {
+  return backupStores.find((store) => isCronJobWithAppLabel(manifest, backupAppLabels[store]))
+}
+
+function isCronJobWithAppLabel(manifest: string, appLabel: string): boolean {
+  if (!manifest.includes(appLabel)) return false
   const { kind, object } = readEmbeddedManifest(manifest)
   if (kind !== 'CronJob') return false
   const canBeParsed = Boolean(object)
   if (!canBeParsed) return true
-  return readScalar(manifest, [...podTemplatePath, 'metadata', 'labels', 'app']) === backupAppLabel
+  return readScalar(manifest, [...podTemplatePath, 'metadata', 'labels', 'app']) === appLabel
 }
 
 export function readBackupJob(manifest: string): BackupJob {
   const hasFixedUser = hasValue(manifest, [...securityContextPath, 'runAsUser'])
   return {
+    store: findLabelledStore(manifest) ?? 'deployed-etcd',
     storage: hasBucketVariable(manifest) ? 's3' : 'volume',
     schedule: readScalar(manifest, findSettingPath(manifest, 'schedule')),
     keep: readVariable(manifest, 'keep'),

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { backupAppLabel } from '../../../chart/generators/backup-job.ts'
+import { backupAppLabels } from '../../../chart/generators/backup-job.ts'
 import { buildBackupTrialCommands } from '../../../cluster/needs/backup-job.ts'
 import { readBackupJobSettings } from '../../../cluster/topology/host-manifests.ts'
 import { type Workload, readAsWorkload } from '../../../cluster/topology/workloads.ts'
@@ -44,7 +44,7 @@ export const findBackupCronJob = ({ rendered }: RunbookContext): Workload | unde
   rendered
     .ofKind('CronJob')
     .map(readAsWorkload)
-    .find(({ podLabels }) => podLabels['app'] === backupAppLabel)
+    .find(({ podLabels }) => podLabels['app'] === backupAppLabels['deployed-etcd'])
 
 /** Returns commands that show whether scheduled backups work; empty if there is no backup job. */
 export function buildScheduledBackupChecks(context: RunbookContext): readonly RunbookBlock[] {
@@ -55,7 +55,7 @@ export function buildScheduledBackupChecks(context: RunbookContext): readonly Ru
     runbookBlock.introduction(t`A CronJob takes backups by itself. To see whether the last one worked:`),
     runbookBlock.command(
       kubectl(context, 'get', `cronjob/${cronJob.name}`, ['--output', columns]),
-      t`SUCCEEDED should be later than STARTED. If it is not, look at the pods with the label app=${backupAppLabel}.`,
+      t`SUCCEEDED should be later than STARTED. If it is not, look at the pods with the label app=${backupAppLabels['deployed-etcd']}.`,
     ),
     runbookBlock.introduction(t`To run it now:`),
     runbookBlock.command(buildBackupTrialCommands(context.config.release)),
