@@ -61,12 +61,13 @@ function showResult(paste: Paste, result: PlacedPaste): void {
 }
 
 /**
- * Unlike typing, this marks the changed lines. Only a paste over the whole file counts as opening another
- * one.
+ * Unlike typing, this marks the changed lines. A snippet that was repaired or merged into the file never
+ * counts as opening another one.
  */
 function replaceText(paste: Paste, text: string, onDone?: () => void): void {
   const isWholeFile = insertAsText({ ...paste, snippet: '' }).trim() === ''
-  const buildPatch = isWholeFile ? buildEditorChangePatch : buildTypedTextPatch
+  const buildPatch =
+    isWholeFile || text === insertAsText(paste) ? buildEditorChangePatch : buildTypedTextPatch
   const patch = (config: Config): ConfigPatch =>
     buildPatch(config, restoreFileFormat(text, getEditorText()), getWizardState().view.valuesYaml)
   dispatch({ type: 'edit-without-follow-ups', patch }, onDone && { onDone })
