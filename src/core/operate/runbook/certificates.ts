@@ -52,13 +52,15 @@ function buildManualRenewalBlock(context: RunbookContext): RunbookBlock {
     )
   }
   if (context.minor >= firstMinorWithCertsCommand) {
-    return runbookBlock.command(
+    return runbookBlock.titledCommand(
+      t`Renew the certificates`,
       buildCertsCommand(context, 'rotate'),
       t`All pods of the control plane and its etcd restart together, so the API is briefly unavailable. Existing kubeconfigs work until their own certificate expires.`,
     )
   }
   if (isRenewedAtStart(context)) {
-    return runbookBlock.command(
+    return runbookBlock.titledCommand(
+      t`Renew the certificates`,
       kubectl(context, 'rollout restart', context.controlPlane.kindAndName),
       t`Certificates close to expiry are renewed when the control plane starts.`,
     )

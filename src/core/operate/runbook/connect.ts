@@ -122,7 +122,8 @@ function buildSaveKubeconfigBlock(context: RunbookContext): RunbookBlock {
     ['--output', 'go-template={{.data.config | base64decode}}'],
     redirectToFile(kubeconfigFile),
   )
-  return runbookBlock.command(
+  return runbookBlock.titledCommand(
+    t`Save the kubeconfig`,
     buildFailFastSubshell(shellCode`umask 077`, saveCommand),
     t`You should get a kubeconfig with full access to the virtual cluster. "not found": the control plane is not ready yet.`,
   )

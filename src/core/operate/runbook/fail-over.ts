@@ -68,13 +68,15 @@ function buildLeaderTest(context: RunbookContext): readonly RunbookBlock[] {
     runbookBlock.text(
       t`The control plane survives the loss of ${toleratedFailures} of ${replicas} replicas. During the test, watch its API from a second terminal: run kubectl get --raw=/readyz repeatedly with the kubeconfig of the virtual cluster.`,
     ),
-    runbookBlock.command(
+    runbookBlock.titledCommand(
+      t`Delete the pod of the leader`,
       buildDeleteLeaderCommands(context),
       kind === 'StatefulSet'
         ? t`The API keeps responding through the other replicas. Within about ${longestSeconds} seconds, a replica becomes leader. The pod comes back with the same name and may reclaim the Lease before that.`
         : t`The API keeps responding through the other replicas. Within about ${longestSeconds} seconds, a replica becomes leader.`,
     ),
-    runbookBlock.command(
+    runbookBlock.titledCommand(
+      t`Show the new leader`,
       [...buildFindLeaderCommands(context), buildWaitForRolloutCommand(context, controlPlane)],
       t`You should see the name of the leader, and ${replicas} of ${replicas} replicas ready. If there is no leader after that time, read the logs of all replicas.`,
     ),
@@ -91,7 +93,8 @@ function buildEtcdMemberTest(context: RunbookContext): readonly RunbookBlock[] {
     runbookBlock.text(
       t`etcd survives the loss of ${toleratedFailures} of ${deployedEtcd.replicas} members. Without a quorum, it serves neither writes nor consistent reads.`,
     ),
-    runbookBlock.command(
+    runbookBlock.titledCommand(
+      t`Delete the pod of an etcd member`,
       [
         kubectl(context, 'delete', `pod/${lastPod}`),
         buildWaitForRolloutCommand(context, deployedEtcd),
@@ -111,7 +114,7 @@ function buildDrainTest(context: RunbookContext): readonly RunbookBlock[] {
     ),
     buildLeaderNodePodsBlock(context),
     buildDrainBlock(),
-    runbookBlock.command(buildRolloutWaits(context)),
+    runbookBlock.titledCommand(t`Wait for the pods`, buildRolloutWaits(context)),
   ]
 }
 
@@ -139,7 +142,8 @@ function buildLeaderNodePodsBlock(context: RunbookContext): RunbookBlock {
     ['--field-selector', wordWithShellVariables('spec.nodeName=$node')],
     ['--output', podOwnerColumns],
   )
-  return runbookBlock.command(
+  return runbookBlock.titledCommand(
+    t`List the pods on the node of the leader`,
     [...buildFindLeaderCommands(context), assignShellVariable('node', readNodeCommand), listPodsCommand],
     t`You should see the pods on the node of the leader. Those with the CONTROLLER <none> would not be recreated, so the drain evicts nothing while there are any: delete them first, or add --force to delete them with the drain.`,
   )
@@ -150,7 +154,8 @@ function buildLeaderNodePodsBlock(context: RunbookContext): RunbookBlock {
  */
 function buildDrainBlock(): RunbookBlock {
   const nodeVariable = wordWithShellVariables('$node')
-  return runbookBlock.command(
+  return runbookBlock.titledCommand(
+    t`Drain the node`,
     buildFailFastSubshell(
       buildExitTrap(buildShellCommand('kubectl uncordon', nodeVariable)),
       buildShellCommand(

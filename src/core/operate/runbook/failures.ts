@@ -59,7 +59,8 @@ function explainDeadNode(): readonly RunbookBlock[] {
     runbookBlock.text(
       t`When a node fails, pods with their own volume stay "Terminating" until the node is back or you take it out of service. Do that only if its machine is powered off: a pod that still writes would damage its data.`,
     ),
-    runbookBlock.command(
+    runbookBlock.titledCommand(
+      t`Take the node out of service`,
       [
         declarePlaceholderVariable('NODE', 'name-of-the-dead-node'),
         buildShellCommand('kubectl get', 'nodes'),
@@ -67,7 +68,8 @@ function explainDeadNode(): readonly RunbookBlock[] {
       ],
       t`The node is NotReady. Its pods are deleted within 20 seconds and start elsewhere, if a node matches their volume.`,
     ),
-    runbookBlock.command(
+    runbookBlock.titledCommand(
+      t`Put the node back into service`,
       // The hyphen at the end removes the taint.
       buildShellCommand('kubectl taint', 'node', nodeVariable, `${outOfServiceTaint}-`),
       t`Run this once the node is back: until then, it accepts no pods.`,
@@ -91,6 +93,6 @@ function explainHangingLeader(context: RunbookContext): readonly RunbookBlock[] 
     runbookBlock.introduction(
       t`The leader can hang on an etcd member of a dead node for about 16 minutes, and stay Ready. If the API responds but new pods do not reach the host cluster after 2 minutes, restart the leader:`,
     ),
-    runbookBlock.command(restartCommands),
+    runbookBlock.titledCommand(t`Delete the pod of the leader`, restartCommands),
   ]
 }

@@ -31,7 +31,8 @@ const restrictedNginxArgs = [
 /** Explains how to run a pod in the virtual cluster, and where to find it in the host cluster. */
 export function buildFirstPodSection(context: RunbookContext): RunbookSection {
   const blocks = [
-    runbookBlock.command(
+    runbookBlock.titledCommand(
+      t`Run a pod`,
       [
         buildVirtualKubectlCommand(context, 'run', podName, ...restrictedNginxArgs),
         buildVirtualKubectlCommand(context, 'get', 'pods'),

@@ -53,7 +53,11 @@ function buildInstallBlocks(context: RunbookContext): readonly RunbookBlock[] | 
     isGitOps(installer),
   )
   const stageBlocks = stages.map(({ commands, note }) =>
-    runbookBlock.command(wrapRawShellText(commands, { changeScope: 'cluster' }), note),
+    runbookBlock.titledCommand(
+      t`Install the virtual cluster`,
+      wrapRawShellText(commands, { changeScope: 'cluster' }),
+      note,
+    ),
   )
   const blocks = [runbookBlock.text(describeSavingFiles(files, installer)), ...licenceBlocks, ...stageBlocks]
   if (installMethod.connectsAfterInstall) {

@@ -80,9 +80,11 @@ export function formatCodeBlock(text: string, language: string): string {
 export const formatMarkdownTableRow = (cells: readonly string[]): string =>
   `| ${cells.map(escapeMarkdownText).join(' | ')} |`
 
-function formatCommandBlock({ text, note }: RunbookCommandBlock): string {
-  const code = formatCodeBlock(text, 'sh')
-  return note === undefined ? code : `${code}\n\n${escapeMarkdownText(note)}`
+function formatCommandBlock({ title, text, note }: RunbookCommandBlock): string {
+  const paragraphs = [formatCodeBlock(text, 'sh')]
+  if (title !== undefined) paragraphs.unshift(`**${escapeMarkdownText(title)}**`)
+  if (note !== undefined) paragraphs.push(escapeMarkdownText(note))
+  return paragraphs.join('\n\n')
 }
 
 function formatBlock(block: RunbookBlock, headingLevel: number): string {

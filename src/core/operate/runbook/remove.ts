@@ -82,7 +82,8 @@ function buildUninstallBlocks(context: RunbookContext): readonly RunbookBlock[] 
 
 /** Builds the block that waits until the pods of the control plane and of deployed etcd are gone. */
 function buildWaitForRemovalBlock(context: RunbookContext): RunbookBlock {
-  return runbookBlock.command(
+  return runbookBlock.titledCommand(
+    t`Wait until the pods are gone`,
     listNamedWorkloads(context).map((workload) => buildWaitForNoPodsCommand(context, workload)),
     t`Continue only when this succeeds. If it times out, the release still exists or a node is down: do not delete volumes.`,
   )
@@ -107,7 +108,10 @@ function buildNamespaceCleanupBlocks(context: RunbookContext): readonly RunbookB
       ),
       // This guard stops the deletion if the cluster has no such namespaces. They are the only sign of the
       // right cluster, because the release may be gone by now.
-      runbookBlock.command(prependObjectsExistGuard(listCommand, deleteCommand)),
+      runbookBlock.titledCommand(
+        t`Delete the namespaces of the workloads`,
+        prependObjectsExistGuard(listCommand, deleteCommand),
+      ),
     ]
   }
 
@@ -147,7 +151,14 @@ function buildClaimCleanupBlocks(context: RunbookContext): readonly RunbookBlock
   }
   if (remainingClaims.length === 0) return [showClaimsBlock]
   const deleteCommand = kubectl(context, 'delete', ...remainingClaims.map((claim) => `pvc/${claim}`))
-  return [showClaimsBlock, runbookBlock.command(deleteCommand, t`The data is permanently deleted.`)]
+  return [
+    showClaimsBlock,
+    runbookBlock.titledCommand(
+      t`Delete the volume claims`,
+      deleteCommand,
+      t`The data is permanently deleted.`,
+    ),
+  ]
 }
 
 /** Returns the names of the claims that the installer leaves behind; null if that cannot be determined. */

@@ -87,7 +87,8 @@ function buildResizeClaimsBlock(context: RunbookContext, claimRefs: readonly str
   const patchWithSlot = { spec: { resources: { requests: { storage: jsonVariableSlot } } } }
   const sizeVariable = wordWithShellVariables('$SIZE')
   const sizePatch = toJsonWordWithVariables(patchWithSlot, sizeVariable)
-  return runbookBlock.command(
+  return runbookBlock.titledCommand(
+    t`Expand the volumes`,
     [
       declarePlaceholderVariable('SIZE', '20Gi'),
       ...claimRefs.map((claimRef) => kubectl(context, 'patch', claimRef, ['--patch', sizePatch])),
@@ -103,7 +104,8 @@ function buildReplaceStatefulSetBlocks(
   workload: NamedWorkload,
 ): readonly RunbookBlock[] {
   const installer = getConfiguredInstaller(context.config)
-  const deleteBlock = runbookBlock.command(
+  const deleteBlock = runbookBlock.titledCommand(
+    t`Delete the StatefulSet, and keep its pods`,
     kubectl(context, 'delete', workload.kindAndName, ['--cascade', 'orphan']),
     t`The pods keep running. Without --cascade=orphan, Kubernetes would delete them.`,
   )

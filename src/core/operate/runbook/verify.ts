@@ -133,7 +133,8 @@ function buildEtcdChecks(context: RunbookContext): readonly RunbookBlock[] {
 }
 
 function buildDeployedEtcdCheck(access: EtcdAccess, memberCount: number): RunbookBlock {
-  return runbookBlock.command(
+  return runbookBlock.titledCommand(
+    t`Check the members of etcd`,
     [
       etcdctl(access, 'member list', etcdTableOption),
       etcdctl(access, 'endpoint status', ['--cluster'], etcdTableOption),
@@ -161,7 +162,7 @@ function buildLocalEtcdChecks(access: EtcdAccess, controlPlaneReplicas: number):
       t`Query etcd from your machine, with an etcdctl of the same minor version as the server.`,
     ),
     ...buildEtcdCertificatesPrompt(access),
-    runbookBlock.command(queryScript, expectedResult),
+    runbookBlock.titledCommand(t`Check the members of etcd`, queryScript, expectedResult),
   ]
 }
 

@@ -60,7 +60,8 @@ function supportsSnapshots({ catalog }: HostlessCluster): boolean {
 
 function buildDockerSnapshotBlock(cluster: HostlessCluster): RunbookBlock {
   const snapshotFile = getWorkFilePath('snapshot.tar.gz')
-  return runbookBlock.command(
+  return runbookBlock.titledCommand(
+    t`Take a snapshot`,
     runWithWorkFolder(
       buildDockerDriverCommand(
         'snapshot create',
@@ -109,7 +110,8 @@ function buildStandaloneRestoreBlocks({ config, machines }: HostlessCluster): re
       t`The service starts again even if the restore fails, perhaps with an empty store. Back up the volumes of workloads first.`,
     ),
     setVariablesBlock,
-    runbookBlock.command(
+    runbookBlock.titledCommand(
+      t`Replace all data with the snapshot`,
       buildStandaloneRestoreScript(config.release.name),
       t`It stops the service, restores and starts it. After an interruption, do not start the service: run the block again. If DNS fails afterwards, restart the service once more.`,
     ),
