@@ -5,6 +5,7 @@ import { commandAfterDoubleDash, type ShellOption, type ShellWord } from '../../
 
 /** The BusyBox applets that our commands use. Alpine has them too. */
 const busyboxPrograms = [
+  'base64',
   'busybox',
   'cat',
   'chmod',
@@ -13,13 +14,16 @@ const busyboxPrograms = [
   'date',
   'df',
   'grep',
+  'gzip',
   'head',
   'httpd',
   'ls',
   'mkdir',
+  'mktemp',
   'mv',
   'od',
   'rm',
+  'sed',
   'sh',
   'sha256sum',
   'sleep',
@@ -47,6 +51,8 @@ const knownImages = {
   // loft-sh/vcluster Dockerfile.release: Alpine. The build files of vcluster-pro are not public; it is
   // assumed to have the same base.
   vcluster: { namePattern: /(?:^|\/)loft-sh\/vcluster(?:-oss|-pro)?:/, programs: busyboxPrograms },
+  // loft-sh/vcluster Dockerfile.cli.release: Alpine.
+  vclusterCli: { namePattern: /(?:^|\/)loft-sh\/vcluster-cli:/, programs: [...busyboxPrograms, 'kubectl'] },
   // There are two builds of etcd. This one is from kubernetes/kubernetes cluster/images/etcd. The pattern
   // matches tags such as `3.5.21-0`: all of 3.4, 3.5.0 to 3.5.21, and 3.6.0 to 3.6.4.
   etcdOfKubernetes: {

@@ -34,9 +34,9 @@ test.each([
   )
 })
 
-test('a store without commands gets no empty block if the tool has the values', async () => {
+test('a store without commands gets only the block for its certificates if the tool has the values', async () => {
   const facts = await factsOf('a database that the platform names', '0.36', by('flux'))
-  expect(commandsIn(buildDataBackupBlocks(facts))).toEqual([])
+  expect(commandsIn(buildDataBackupBlocks(facts))).toEqual([expect.stringContaining('.certs.yaml')])
 })
 
 test.each([false, true])(
@@ -55,5 +55,5 @@ test.each([false, true])(
 
 test('a restore by hand says what to do between the stop and the start', async () => {
   const words = wordsIn(buildDataRestoreBlocks(await factsOf('external etcd')))
-  expect(words).toMatch(/stop the control plane:\nRestore your etcd.*\nStart the control plane/)
+  expect(words).toMatch(/stop the control plane\nRestore your etcd.*\nStart the control plane/)
 })

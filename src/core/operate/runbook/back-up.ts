@@ -10,9 +10,13 @@ import { buildFailFastSubshell } from '../../text/shell/compose.ts'
 import { addKubeContextGuards } from './host-guard.ts'
 import { addGitOpsPause } from './installers.ts'
 import { isEffectiveSettingTrue, type RunbookContext, getSecretAndLeaseNames } from './runbook-context.ts'
-import { buildScheduledBackupChecks, buildScheduledBackupDownload } from './stores/backup-job.ts'
+import {
+  buildScheduledBackupChecks,
+  buildScheduledBackupDownload,
+  findBackupCronJob,
+} from './stores/backup-job.ts'
 import { databaseProcedures } from './stores/database.ts'
-import { etcdProcedures } from './stores/etcd.ts'
+import { etcdProcedures, buildDeployedRestoreBlocks } from './stores/etcd.ts'
 import { type BackupProcedures, buildSaveValuesCommands } from './stores/procedure.ts'
 import { buildMoveDatabaseScript } from './stores/damaged-database.ts'
 import { buildSaveCertificatesBlock } from './stores/saved-certificates.ts'
@@ -25,14 +29,16 @@ import {
   type RunbookBlock,
   type RunbookSection,
   runbookBlock,
+  kubectl,
 } from './write.ts'
+import { buildSqliteFileRestoreBlocks } from './stores/sqlite-file.ts'
+import { chooseChartLabelSource } from './deployed-version.ts'
 
 // The runbook's sections on backup and restore. This file chooses the procedure that fits the backing store;
 // the folder `stores` has the procedures.
 
 export function buildBackupSection(context: RunbookContext): RunbookSection {
   const blocks = [...buildScheduledBackupChecks(context), ...buildDataBackupBlocks(context)]
-  if (context.distro === 'k8s') blocks.push(buildSaveCertificatesBlock(context))
   return { id: 'back-up', title: t`Back up`, blocks }
 }
 
@@ -40,26 +46,45 @@ export function buildBackupSection(context: RunbookContext): RunbookSection {
 export function buildRestoreSection(context: RunbookContext): RunbookSection | null {
   const restoreBlocks = buildDataRestoreBlocks(context)
   if (restoreBlocks.length === 0) return null
+  const scheduledBlocks = hasScheduledSqliteBackups(context)
+    ? [
+        runbookBlock.text(
+          t`These steps are for a manual backup. For one of the CronJob, see "Restore a scheduled backup".`,
+        ),
+      ]
+    : buildScheduledBackupDownload(context)
+  return { id: 'restore', title: t`Restore`, blocks: frameRestore([...scheduledBlocks, ...restoreBlocks]) }
+}
+
+/** Only SQLite needs this section: the manual and the scheduled backups of etcd are restored alike. */
+export function buildScheduledRestoreSection(context: RunbookContext): RunbookSection | null {
+  if (!hasScheduledSqliteBackups(context)) return null
+  const restoreBlocks = addRestoreSafeguards(context, buildScheduledRestoreBlocks(context))
+  if (restoreBlocks.length === 0) return null
   return {
-    id: 'restore',
-    title: t`Restore`,
-    blocks: [
-      runbookBlock.warning(
-        t`A restore replaces all data of the virtual cluster. Back up the current state first if you can: each backup gets a new name.`,
-      ),
-      ...buildScheduledBackupDownload(context),
-      ...restoreBlocks,
-      runbookBlock.text(t`Afterwards, check that all your objects are there.`),
-    ],
+    id: 'restore-scheduled',
+    title: t`Restore a scheduled backup`,
+    blocks: frameRestore([...buildScheduledBackupDownload(context), ...restoreBlocks]),
   }
 }
+
+const hasScheduledSqliteBackups = (context: RunbookContext): boolean =>
+  context.topology.store === 'sqlite' && findBackupCronJob(context) !== undefined
+
+const frameRestore = (blocks: readonly RunbookBlock[]): readonly RunbookBlock[] => [
+  runbookBlock.warning(
+    t`A restore replaces all data of the virtual cluster. Back up the current state first if you can: each backup gets a new name.`,
+  ),
+  ...blocks,
+  runbookBlock.text(t`Afterwards, check that all your objects are there.`),
+]
 
 /**
  * Explains how to restore over a damaged database: `vcluster restore` reads the latest revision from the old
  * database, and fails if it cannot. Measured with 0.35.3 and 0.36.1.
  */
 export function buildDamagedDatabaseSection(context: RunbookContext): RunbookSection | null {
-  if (chooseProcedures(context) !== snapshotProcedures) return null
+  if (chooseProcedures(context) !== snapshotProcedures && !findBackupCronJob(context)) return null
   const moveDatabaseScript = buildMoveDatabaseScript(context)
   if (!moveDatabaseScript) return null
   return {
@@ -69,7 +94,8 @@ export function buildDamagedDatabaseSection(context: RunbookContext): RunbookSec
       runbookBlock.introduction(
         t`Only if the restore has failed with "failed to get latest revision from database", move the database into another folder of its volume:`,
       ),
-      runbookBlock.command(
+      runbookBlock.titledCommand(
+        t`Move the damaged database`,
         moveDatabaseScript,
         t`Then repeat the restore. Do not start the control plane before: with an empty store, it deletes all workloads.`,
       ),
@@ -98,19 +124,31 @@ export function buildDataBackupBlocks(context: RunbookContext): readonly Runbook
 
 /** Returns the instructions to restore a backup; empty if there is no persistent storage. */
 export function buildDataRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
-  if (context.dataVolume?.kind === 'emptyDir') return []
-  const storeBlocks = chooseProcedures(context).restore(context)
+  return addRestoreSafeguards(context, buildStoreRestoreBlocks(context))
+}
+
+/** Returns the restore of a manual backup, still without guards and without the pause of a GitOps tool. */
+export const buildStoreRestoreBlocks = (context: RunbookContext): readonly RunbookBlock[] =>
+  context.dataVolume?.kind === 'emptyDir' ? [] : chooseProcedures(context).restore(context)
+
+/** Returns the same for the scheduled backup in the file `$BACKUP`; empty if there is no backup job. */
+export function buildScheduledRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  if (!findBackupCronJob(context)) return []
+  return context.topology.store === 'sqlite'
+    ? buildSqliteFileRestoreBlocks(context)
+    : buildDeployedRestoreBlocks(context)
+}
+
+function addRestoreSafeguards(
+  context: RunbookContext,
+  storeBlocks: readonly RunbookBlock[],
+): readonly RunbookBlock[] {
   if (storeBlocks.length === 0) return []
 
   const guardedBlocks = addKubeContextGuards(context, storeBlocks)
   const restoreBlocks = addPauseIfNeeded(context, guardedBlocks)
   if (isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) {
-    return [
-      ...restoreBlocks,
-      runbookBlock.text(
-        t`Private nodes are part of the data. Delete those that no longer exist with kubectl delete node. To rejoin those that were added later, end the join command with: sh -s -- --force-join`,
-      ),
-    ]
+    return [...restoreBlocks, runbookBlock.text(describeRestoredPrivateNodes())]
   }
   return [
     runbookBlock.warning(
@@ -120,6 +158,9 @@ export function buildDataRestoreBlocks(context: RunbookContext): readonly Runboo
     ...buildRetainedVolumeBlocks(context),
   ]
 }
+
+export const describeRestoredPrivateNodes = (): string =>
+  t`Private nodes are part of the data. Delete those that no longer exist with kubectl delete node. To rejoin those that were added later, end the join command with: sh -s -- --force-join`
 
 /**
  * Chooses the backup and restore procedures for the backing store. Plans, the runbook and repairs all use
@@ -179,6 +220,7 @@ function explainBackupLimits(context: RunbookContext): readonly RunbookBlock[] {
       runbookBlock.text(
         t`Also keep a private copy of the Secret ${certificatesSecret}. If it is lost with the namespace, existing kubeconfigs and tokens stop working.`,
       ),
+      buildSaveCertificatesBlock(context),
     )
   }
   return blocks
@@ -192,11 +234,19 @@ function buildValuesBackupCommands(context: RunbookContext): readonly PrintedCom
   const installer = getConfiguredInstaller(context.config)
   if (!getInstallerOperations(installer).takesValuesFile) return []
   const printValuesCommand = buildReleaseHelmCommand(context, 'get values', ['--output', 'yaml'])
-  return buildSaveValuesCommands(context, printValuesCommand)
+  // The version is read from the cluster, because a saved runbook outlives upgrades.
+  const printChartLabelCommand = kubectl(
+    context,
+    'get',
+    chooseChartLabelSource(context).kindAndName,
+    ['--ignore-not-found'],
+    ['--output', 'jsonpath={.metadata.labels.chart}'],
+  )
+  return buildSaveValuesCommands(context, printValuesCommand, printChartLabelCommand)
 }
 
 /** Adds steps that pause and resume a GitOps tool, unless the caller has paused it already. */
-function addPauseIfNeeded(
+export function addPauseIfNeeded(
   { config, isGitOpsPaused }: RunbookContext,
   blocks: readonly RunbookBlock[],
 ): readonly RunbookBlock[] {

@@ -89,7 +89,7 @@ function buildChartVersionCheck(goal: DeploymentGoal): readonly PrintedCommand[]
  * Chooses the control plane's workload, or the configuration Secret if the values replace the workload's
  * label `chart`. The Secret always keeps the chart's own label.
  */
-function chooseChartLabelSource({ controlPlane, rendered }: RunbookContext): ChartLabelSource {
+export function chooseChartLabelSource({ controlPlane, rendered }: RunbookContext): ChartLabelSource {
   const workloadLabel = readChartLabel(controlPlane.object)
   const secret = rendered.findFirstObjectOfTemplate('config-secret.yaml')
   if (secret && readChartLabel(secret) !== workloadLabel) {

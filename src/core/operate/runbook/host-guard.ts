@@ -32,8 +32,9 @@ import {
 // CLI still finds the host cluster. In a restore, kubectl would then find no volumes to protect from
 // deletion, and the CLI would restore all the same. Measured with 0.35.3 and 0.36.1.
 
-const releaseGuardMessage =
-  'kubectl does not find this virtual cluster. Run "vcluster disconnect", or switch to its host. If it was deleted, see "The namespace is gone" in the runbook or in backups.md.'
+/** Every variant of the release guard says this. */
+const wrongClusterAdvice = 'Run "vcluster disconnect", or switch to its host.'
+const releaseGuardMessage = `kubectl does not find this virtual cluster. ${wrongClusterAdvice} If it was deleted, see "The namespace is gone" in the runbook or in backups.md.`
 
 const destructiveCommands = [
   ...['delete', 'drain', 'patch', 'replace', 'rollout restart', 'scale', 'taint'].map(
@@ -76,10 +77,12 @@ export function addWrongClusterGuards(
  * Adds the context guard to the blocks of an uninstall or a restore, and a block that asks the user for the
  * context. The release guard is not enough there: it cannot tell staging from production if both have a
  * release of this name.
+ * @param isAskedFirst puts the question at the top, for instructions of which the user skips some
  */
 export function addKubeContextGuards(
   target: CommandTarget,
   blocks: readonly RunbookBlock[],
+  { isAskedFirst = false } = {},
 ): readonly RunbookBlock[] {
   // If the commands have `--context`, the current context does not matter.
   const hasExplicitContext = target.context !== undefined
@@ -93,6 +96,7 @@ export function addKubeContextGuards(
     declarePlaceholderVariable('HOST_CONTEXT', 'CONTEXT'),
     t`Replace CONTEXT with the kubectl context of the host cluster. Another host cluster may have a virtual cluster with the same name.`,
   )
+  if (isAskedFirst) return [contextPrompt, ...guardedBlocks]
   // The prompt must not separate the first guarded block from its introduction.
   const previousBlock = blocks[firstGuardedIndex - 1]
   const hasIntroduction = previousBlock?.kind === 'text' && previousBlock.introducesNextBlock === true
@@ -117,9 +121,13 @@ export function buildReleaseExistsGuard(namespace: ShellWord, name: ShellWord): 
   return buildObjectsExistGuard(releaseQuery)
 }
 
-function buildObjectsExistGuard(query: PrintedCommand): PrintedCommand {
+/** Builds a variant of the release guard for a release that is gone: `query` prints what it left behind. */
+export const buildRemainsExistGuard = (query: PrintedCommand, remains: string): PrintedCommand =>
+  buildObjectsExistGuard(query, `kubectl finds no ${remains} of this virtual cluster. ${wrongClusterAdvice}`)
+
+function buildObjectsExistGuard(query: PrintedCommand, message = releaseGuardMessage): PrintedCommand {
   const anyOutputTest = pipeCommands(query, buildShellCommand('grep -q', '.'))
-  return buildShellAssertion(anyOutputTest, releaseGuardMessage)
+  return buildShellAssertion(anyOutputTest, message)
 }
 
 /**
@@ -142,18 +150,19 @@ function addGuardToBlock(block: RunbookCommandBlock, guard: PrintedCommand): Run
 
 function needsReleaseGuard(block: RunbookBlock): block is RunbookCommandBlock {
   if (block.kind !== 'command') return false
-  const hasReleaseGuard = block.text.includes(releaseGuardMessage)
+  const hasReleaseGuard = block.text.includes(wrongClusterAdvice)
   return !hasReleaseGuard && block.programCalls.some(isDestructiveHostCall)
 }
 
 /**
- * `flux delete` counts too, because it acts on the current context. The programs `argocd` and `terraform` do
- * not count, because they choose their cluster themselves.
+ * `flux delete` counts too, because it acts on the current context, and so does the new namespace with which
+ * a recovery begins. The programs `argocd` and `terraform` choose their cluster themselves.
  */
 function needsContextGuard(block: RunbookBlock): block is RunbookCommandBlock {
   if (block.kind !== 'command') return false
   return block.programCalls.some(
-    (call) => isDestructiveHostCall(call) || matchesProgramCall(call, 'flux delete'),
+    (call) =>
+      isDestructiveHostCall(call) || matchesProgramCall(call, 'flux delete', 'kubectl create namespace'),
   )
 }
 

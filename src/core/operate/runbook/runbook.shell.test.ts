@@ -17,11 +17,14 @@ import { sampleOf } from '../../../testing/test-depth.setup.ts'
 const charts = ['0.20', '0.24', '0.30', '0.36']
 
 /** Runs the commands of a runbook and returns the calls. Saved certificates have a test of their own. */
+/** These refuse to run on the stand-ins here, and have tests of their own. */
+const needsLostNamespace = /^(?:Put the certificates back|Reserve the chosen volumes|Switch to the old data)$/
+
 const callsOf = ({ sections }: Runbook): readonly Call[] =>
   runCommands(
     sections.flatMap(({ blocks }) =>
       blocks.flatMap((block) =>
-        block.kind === 'command' && block.title !== 'Put the certificates back' ? [block.text] : [],
+        block.kind === 'command' && !needsLostNamespace.test(block.title ?? '') ? [block.text] : [],
       ),
     ),
   )

@@ -1,7 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { planMachines } from '../../cluster/assumptions/machines.ts'
 import { buildAlertSections } from './alerts.ts'
-import { buildBackupSection, buildDamagedDatabaseSection, buildRestoreSection } from './back-up.ts'
+import {
+  buildBackupSection,
+  buildDamagedDatabaseSection,
+  buildRestoreSection,
+  buildScheduledRestoreSection,
+} from './back-up.ts'
 import { addWrongClusterGuards } from './host-guard.ts'
 import { buildCertificatesSection } from './certificates.ts'
 import { buildConnectSection, buildDnsRecordSection, buildJoinNodesSection } from './connect.ts'
@@ -9,7 +14,7 @@ import { buildFailuresSection } from './failures.ts'
 import { buildInstallSection } from './install.ts'
 import { buildFailoverSection } from './fail-over.ts'
 import { buildImmutableSettingsSection } from './immutable-settings.ts'
-import { buildLostNamespaceSection } from './lost-namespace.ts'
+import { buildLostNamespaceSection } from './lost-namespace/sequence.ts'
 import { buildPrerequisitesSection } from './prerequisites.ts'
 import { buildRemoveSection } from './remove.ts'
 import { buildScaleSection } from './scale.ts'
@@ -40,6 +45,7 @@ const sectionBuilders: readonly (SectionWriter | typeof buildAlertSections)[] = 
   buildFirstPodSection,
   buildBackupSection,
   buildRestoreSection,
+  buildScheduledRestoreSection,
   buildDamagedDatabaseSection,
   buildLostNamespaceSection,
   buildUpgradeSection,

@@ -41,8 +41,8 @@ export type RunbookBlock =
 export interface RunbookCommandBlock extends PrintedCommand {
   readonly kind: 'command'
   /**
-   * Says what the commands do: "Save and verify a snapshot of etcd". It labels a script that is shown
-   * collapsed. Without it, the label is the introduction of the block, or the title of its step.
+   * Says what the commands do: "Save and verify a snapshot of etcd". Texts and the manual refer to a script
+   * by this name. Without it, a folded script is labelled with its introduction, or the title of its step.
    */
   readonly title?: string
   /** The expected result ("You should see ..."), and what to do otherwise. It is always visible. */
@@ -120,6 +120,7 @@ function chainOneOrMoreCommands(commands: PrintedCommand | readonly PrintedComma
 export const runbookBlock = {
   text: (text: string): RunbookBlock => ({ kind: 'text', text }),
   introduction: (text: string): RunbookBlock => ({ kind: 'text', text, introducesNextBlock: true }),
+  step: (stepNumber: number, text: string): RunbookBlock => ({ kind: 'text', text, stepNumber }),
   warning: (text: string): RunbookBlock => ({ kind: 'warning', text }),
   /** Returns no block for an empty list. */
   list: (items: readonly string[]): readonly RunbookBlock[] =>

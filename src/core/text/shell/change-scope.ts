@@ -42,7 +42,7 @@ const harmlessVerbsByScope: Readonly<Record<Exclude<CommandChangeScope, 'cluster
     docker: ['info', 'logs', 'manifest inspect', 'ps'],
     systemctl: ['is-active', 'status'],
     ...allowAnyVerb(
-      'awk cat curl date df grep journalctl ls nslookup openssl printf sed swapon tail uname vcluster-wizard',
+      'awk cat curl date df find grep journalctl ls nslookup openssl printf sed swapon tail uname vcluster-wizard',
     ),
   },
   machine: {
@@ -52,7 +52,8 @@ const harmlessVerbsByScope: Readonly<Record<Exclude<CommandChangeScope, 'cluster
     terraform: ['init', 'plan'],
     etcdctl: ['snapshot save'],
     docker: ['logout'],
-    ...allowAnyVerb('chmod etcdutl gzip mv mysqldump pg_dump tar'),
+    rclone: ['copy'],
+    ...allowAnyVerb('chmod etcdutl gzip mkdir mv mysqldump pg_dump tar'),
   },
 }
 

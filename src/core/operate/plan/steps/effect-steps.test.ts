@@ -110,7 +110,9 @@ test('only a database is dumped before its data is migrated', async () => {
   expect(callsOf('move-data-first', { contextBeforeChange: await factsOf('PostgreSQL') })).toContain(
     'pg_dump',
   )
-  expect(wordsIn(blocksOf('move-data-first', { contextBeforeChange: deployed }))).toMatch(/^Copy the data/)
+  expect(wordsIn(blocksOf('move-data-first', { contextBeforeChange: deployed }))).toMatch(
+    /^Stop the control plane\nCopy the data/,
+  )
 })
 
 test('pods on private nodes outlive the Service, so there is no hurry', async () => {

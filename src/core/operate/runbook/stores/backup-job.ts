@@ -11,6 +11,7 @@ import {
   concatShellWords,
   toOutputFileArgument,
   type CommandPart,
+  type ShellWord,
 } from '../../../text/shell/command.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { buildShellAssertion, buildFailFastSubshell, shellCode } from '../../../text/shell/compose.ts'
@@ -22,6 +23,9 @@ import {
   backupToRestoreVariable,
   runWithWorkFolder,
   getWorkFilePath,
+  buildTemporaryPod,
+  type TemporaryPod,
+  toJsonWordWithVariables,
 } from './procedure.ts'
 import { buildExecCommandForImage } from '../../../chart/facts/image-programs.ts'
 
@@ -39,12 +43,14 @@ interface BackupReaderCommands {
   readonly printBackupCommand: CommandPart
 }
 
-/** Returns the rendered CronJob that backs up deployed etcd. */
-export const findBackupCronJob = ({ rendered }: RunbookContext): Workload | undefined =>
-  rendered
+/** Returns the rendered CronJob that backs up the backing store. A job for another store does not count. */
+export function findBackupCronJob({ rendered, topology: { store } }: RunbookContext): Workload | undefined {
+  if (store !== 'sqlite' && store !== 'deployed-etcd') return undefined
+  return rendered
     .ofKind('CronJob')
     .map(readAsWorkload)
-    .find(({ podLabels }) => podLabels['app'] === backupAppLabels['deployed-etcd'])
+    .find(({ podLabels }) => podLabels['app'] === backupAppLabels[store])
+}
 
 /** Returns commands that show whether scheduled backups work; empty if there is no backup job. */
 export function buildScheduledBackupChecks(context: RunbookContext): readonly RunbookBlock[] {
@@ -55,10 +61,9 @@ export function buildScheduledBackupChecks(context: RunbookContext): readonly Ru
     runbookBlock.introduction(t`A CronJob takes backups by itself. To see whether the last one worked:`),
     runbookBlock.command(
       kubectl(context, 'get', `cronjob/${cronJob.name}`, ['--output', columns]),
-      t`SUCCEEDED should be later than STARTED. If it is not, look at the pods with the label app=${backupAppLabels['deployed-etcd']}.`,
+      t`SUCCEEDED should be later than STARTED. If it is not, look at the pods with the label app=${cronJob.podLabels['app'] ?? ''}.`,
     ),
-    runbookBlock.introduction(t`To run it now:`),
-    runbookBlock.command(buildBackupTrialCommands(context.config.release)),
+    runbookBlock.titledCommand(t`Run the backup job now`, buildBackupTrialCommands(context.config.release)),
     runbookBlock.text(t`For a backup on your own machine, continue below.`),
   ]
 }
@@ -81,8 +86,8 @@ export function buildScheduledBackupDownload(context: RunbookContext): readonly 
     runbookBlock.introduction(
       t`To restore a scheduled backup, list them first. Their names have the time in UTC:`,
     ),
-    runbookBlock.command(listScript),
-    buildBackupNamePrompt(),
+    runbookBlock.titledCommand(t`List the scheduled backups`, listScript),
+    buildBackupNamePrompt(t`Replace NAME with a name from the list.`),
     buildDownloadBlock(context, cronJob, printBackupCommand),
   ]
   if (isS3) {
@@ -95,11 +100,13 @@ export function buildScheduledBackupDownload(context: RunbookContext): readonly 
   return blocks
 }
 
+/** `:s3:BUCKET/PATH/` is how rclone names a folder in S3. */
+export const formatRcloneFolder = (bucketUrl: string, namespace: string): string =>
+  `:s3:${bucketUrl.replace(/^s3:\/\//, '').replace(/\/$/, '')}/${namespace}/`
+
 function buildS3ReaderCommands(bucketUrl: string, namespace: string): BackupReaderCommands {
   const imageKind = 'rclone'
-  const bucketPath = bucketUrl.replace(/^s3:\/\//, '').replace(/\/$/, '')
-  // `:s3:BUCKET/PATH/` is how rclone names a folder in S3.
-  const folder = `:s3:${bucketPath}/${namespace}/`
+  const folder = formatRcloneFolder(bucketUrl, namespace)
   const backupFile = concatShellWords(folder, backupToRestoreVariable)
   return {
     listBackupsCommand: buildExecCommandForImage(imageKind, 'rclone', 'lsf', folder),
@@ -155,35 +162,34 @@ function buildReaderPodCommands(
   cronJob: Workload,
   execArgs: readonly CommandPart[],
 ): readonly PrintedCommand[] {
-  const podName = `${cronJob.name}-reader`
-  const podRef = `pod/${podName}`
-  const [container = {}] = cronJob.containers
+  const { startCommands, kindAndName, deleteCommand } = buildReaderPod(context, cronJob)
+  return [...startCommands, kubectl(context, 'exec', kindAndName, ...execArgs), deleteCommand]
+}
+
+/** @param variables replace each `jsonVariableSlot` in the job's pod */
+export function buildReaderPod(
+  context: RunbookContext,
+  { name, podLabels, podSpec, containers: [container = {}] }: Workload,
+  ...variables: readonly ShellWord[]
+): TemporaryPod {
+  const overrides = { metadata: { labels: podLabels }, spec: buildReaderPodSpec(podSpec, container) }
   const image = read.string(container, ['image'])
-  const overrides = JSON.stringify({
-    metadata: { labels: cronJob.podLabels },
-    spec: buildReaderPodSpec(cronJob.podSpec, container),
-  })
-  const deletePodCommand = kubectl(context, 'delete', podRef, ['--ignore-not-found'])
-  return [
-    deletePodCommand,
-    kubectl(context, 'run', podName, ['--image', image], ['--overrides', overrides]),
-    kubectl(context, 'wait', podRef, ['--for', 'condition=Ready'], ['--timeout', '5m']),
-    kubectl(context, 'exec', podRef, ...execArgs),
-    deletePodCommand,
-  ]
+  return buildTemporaryPod(context, `${name}-reader`, image, toJsonWordWithVariables(overrides, ...variables))
 }
 
 /**
- * Copies the CronJob's pod, with a container that only waits. The init containers, which need a running etcd,
- * and the Secret volume with etcd's certificates are left out. The copy can then read the backups even if
- * etcd is down.
+ * Copies the CronJob's pod, with a container that only waits. The init containers, which need a running
+ * store, and the volumes with their certificates or token are left out. The copy can then read the backups
+ * even if the store is down.
  */
 function buildReaderPodSpec(jobPodSpec: JsonObject, container: JsonObject): JsonObject {
   const { initContainers: _, ...podSpec } = jobPodSpec
   return {
     ...podSpec,
     terminationGracePeriodSeconds: 1,
-    containers: [{ ...container, command: ['sleep', '600'] }],
-    volumes: read.objectList(podSpec, ['volumes']).filter((volume) => !('secret' in volume)),
+    containers: [{ ...container, command: ['sleep', '3600'] }],
+    volumes: read
+      .objectList(podSpec, ['volumes'])
+      .filter((volume) => !volume['secret'] && !volume['projected']),
   }
 }

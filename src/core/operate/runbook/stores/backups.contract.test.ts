@@ -5,6 +5,7 @@ import { chaptersOf, storePrograms } from './stand-ins.fixture.ts'
 
 const earlier = { 'shop-20270109-030000.db': 'data of yesterday', 'work/mine': 'mine' }
 const newMachine = () => scratchMachine(earlier, storePrograms)
+const header = '# Backup, vCluster 0.36.7\n# Name shop, namespace team.\n'
 const values = 'shop-20270110-030000.values.yaml'
 const callsOf = async (...sample: Parameters<typeof chaptersOf>): Promise<string> =>
   newMachine()
@@ -29,7 +30,11 @@ describe.each([
     expect(out).toContain(`Backup: ${file}\nValues: ${values}`)
     expect(calls.join('\n')).toMatch(dump)
     expect((await chaptersOf(store)).backUp.words).toContain('contains all Secrets')
-    expect(machine.files()).toEqual({ ...earlier, [file]: expect.any(String), [values]: 'sync: {}\n' })
+    expect(machine.files()).toEqual({
+      ...earlier,
+      [file]: expect.any(String),
+      [values]: `${header}sync: {}\n`,
+    })
     expect([file, values].map(machine.permissions)).toEqual(['600', '600'])
   })
 
@@ -87,7 +92,7 @@ test('the reader provides the certificates that no Secret has', async () => {
   expect(calls).toContain(
     '--endpoints=https://etcd.example:2379 --cacert=ca.crt --cert=client.crt --key=client.key',
   )
-  expect(calls).not.toContain('kubectl')
+  expect(calls).not.toMatch(/kubectl (?!get .*labels.chart)/)
 })
 
 test('etcd is asked only through a port on loopback that this backup has opened, and closes again', async () => {
@@ -171,3 +176,9 @@ test.each([
     ).toHaveLength(tool === 'helm' ? 1 : 0)
   },
 )
+
+test('a release without values is saved as a file that the page can open', async () => {
+  const machine = scratchMachine({}, { ...storePrograms, helm: 'echo null' })
+  machine.run((await chaptersOf({})).backUp.script)
+  expect(machine.files()).toEqual({ [values]: `${header}{}\n` })
+})

@@ -11,7 +11,7 @@ import { buildRetainVolumesCommands } from './workload-volumes.ts'
 // A damaged SQLite database makes `vcluster restore` fail. This file builds the script that moves the
 // database out of the way.
 
-const dataFolder = '/data'
+export const sqliteFolder = '/data'
 
 /**
  * Runs with the data folder as `$0`, and moves the SQLite files into a new subfolder. state.db comes last: if
@@ -33,8 +33,8 @@ export function buildMoveDatabaseScript(context: RunbookContext): PrintedCommand
   const [claimName] = listStoreClaims(context)
   if (topology.store !== 'sqlite' || distro !== 'k8s' || claimName === undefined) return null
 
-  const helperPod = buildHelperPod(context, controlPlane, claimName, dataFolder)
-  const moveFilesCommand = buildExecCommandForImage('busybox', 'sh', '-ec', moveFilesScript, dataFolder)
+  const helperPod = buildHelperPod(context, controlPlane, claimName, sqliteFolder)
+  const moveFilesCommand = buildExecCommandForImage('busybox', 'sh', '-ec', moveFilesScript, sqliteFolder)
   return buildFailFastSubshell(
     buildControlPlaneStoppedCheck(context),
     // These commands make the volumes of the workloads outlive their claims.

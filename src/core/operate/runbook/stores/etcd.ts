@@ -75,7 +75,10 @@ export const etcdProcedures: BackupProcedures = {
     return access ? buildEtcdBackupBlocks(access, saveValuesCommands, etcdMinor) : []
   },
   restore(context) {
-    if (context.topology.store === 'deployed-etcd') return buildDeployedRestoreBlocks(context)
+    if (context.topology.store === 'deployed-etcd') {
+      const blocks = buildDeployedRestoreBlocks(context)
+      return blocks.length > 0 ? [buildBackupNamePrompt(), ...blocks] : []
+    }
     const instructions = runbookBlock.text(t`Restore your etcd cluster from the backup, with its own tools.`)
     const backupChecks = [
       buildTrialRestore(backupToRestoreVariable),
@@ -132,7 +135,7 @@ function buildTrialRestore(snapshotFile: ShellWord): PrintedCommand {
  * claims. Source: etcd documentation, "Disaster recovery" of 3.5 and 3.6. `npm run test:rehearsal` runs these
  * commands.
  */
-function buildDeployedRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
+export function buildDeployedRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const etcdWorkload = context.deployedEtcd
   if (!etcdWorkload) return []
   const storage = findMemberStorage(etcdWorkload)
@@ -154,13 +157,18 @@ function buildDeployedRestoreBlocks(context: RunbookContext): readonly RunbookBl
     ...buildStartControlPlaneAfterRestore(context),
   )
   return [
-    buildBackupNamePrompt(),
     runbookBlock.titledCommand(
       t`Stop etcd, replace its data with the snapshot, and start it`,
       restoreScript,
       `${t`A damaged file changes nothing. The previous data stays on each volume, which needs space for both.`} ${formatRestoreRetryNote()}`,
     ),
   ]
+}
+
+/** Lists the volume claims that have the data of the members. */
+export function listMemberClaims(etcdWorkload: NamedWorkload): readonly string[] {
+  const storage = findMemberStorage(etcdWorkload)
+  return storage ? etcdWorkload.pods.map((pod) => `${storage.claimTemplateName}-${pod}`) : []
 }
 
 /** Returns null unless each member has a claim of its own. */

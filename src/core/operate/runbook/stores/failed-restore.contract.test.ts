@@ -128,7 +128,10 @@ test('a damaged database is moved aside only while the control plane is stopped'
 
 test('a volume keeps Retain while its claim is being deleted', async () => {
   const { all } = (await chaptersOf({})).restore
-  const machine = scratchMachine({}, { kubectl: 'case $2 in pvc) echo "$DELETED" ;; *) echo orders ;; esac' })
+  const machine = scratchMachine(
+    {},
+    { kubectl: 'case $* in *deletionTime*) echo "$DELETED" ;; *) echo Bound ;; esac' },
+  )
   const setsDelete = (DELETED: string) =>
     machine
       .run(all.at(-1) ?? '', { DELETED })
@@ -147,7 +150,7 @@ test('a volume is offered to its claim only when that has no newer volume', asyn
       .includes('claimRef/uid')
   expect(['newer', 'VOLUME', ''].map(isPatched)).toEqual([false, true, true])
   expect(words).toMatch(
-    /workload to 0.*\n.*erases that volume.*\n.*replace VOLUME:\n.*recreate it.*scale the workload up/,
+    /workload to 0.*\n.*erases that volume.*\n.*replace VOLUME:\nReuse a volume\n.*recreate it.*scale the workload up/,
   )
 })
 

@@ -1,23 +1,19 @@
 import { findImageByContainerNames } from '../../../cluster/topology/workloads.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
-import type { PrintedCommand, ShellWord } from '../../../text/shell/command.ts'
-import { getAtPath } from '../../../text/values/tree.ts'
+import type { ShellWord } from '../../../text/shell/command.ts'
+import { getAtPath, read } from '../../../text/values/tree.ts'
 import type { NamedWorkload, RunbookContext } from '../runbook-context.ts'
-import { kubectl } from '../write.ts'
 import { findBackupCronJob } from './backup-job.ts'
-import { jsonVariableSlot, toJsonWordWithVariables } from './procedure.ts'
+import {
+  jsonVariableSlot,
+  toJsonWordWithVariables,
+  buildTemporaryPod,
+  type TemporaryPod,
+} from './procedure.ts'
+import { busyboxRepositoryAndTag } from '../../../chart/generators/backup-job.ts'
 
 // A restore must change files on the volume of a stopped backing store. This file has the commands for the
 // temporary pod that mounts the volume.
-
-interface HelperPod {
-  readonly name: string
-  /** `pod/NAME`, for kubectl. */
-  readonly kindAndName: string
-  /** The commands that start the pod. The first one deletes a pod that a failed run has left behind. */
-  readonly startCommands: readonly PrintedCommand[]
-  readonly deleteCommand: PrintedCommand
-}
 
 // The helper pod copies these fields from the pod and the container of the stopped workload.
 const inheritedPodFields = ['serviceAccountName', 'nodeSelector', 'tolerations', 'securityContext']
@@ -32,36 +28,40 @@ export function buildHelperPod(
   workload: NamedWorkload,
   claimName: ShellWord,
   mountPath: string,
-): HelperPod {
-  const name = `${workload.name}-restore`
-  const kindAndName = `pod/${name}`
+): TemporaryPod {
   const image = chooseHelperImage(context)
   // The name of the claim may contain a shell variable, which must be expanded inside the JSON. So the spec
   // has `jsonVariableSlot` in its place, and this call puts `claimName` there.
   const podOverrides = toJsonWordWithVariables({ spec: buildPodSpec(workload, image, mountPath) }, claimName)
-  const deleteCommand = kubectl(context, 'delete', kindAndName, ['--ignore-not-found'])
-  const startCommands = [
-    deleteCommand,
-    kubectl(context, 'run', name, ['--image', image], ['--overrides', podOverrides]),
-    kubectl(context, 'wait', kindAndName, ['--for', 'condition=Ready'], ['--timeout', '5m']),
-  ]
-  return { name, kindAndName, startCommands, deleteCommand }
+  return buildTemporaryPod(context, `${workload.name}-restore`, image, podOverrides)
 }
 
 /**
- * Returns a BusyBox image, because `kubectl cp` needs a shell and tar, which the etcd images lack. The image
- * of the backup job's container `shell` is preferred, because a private registry has it already.
+ * Returns a BusyBox image, because `kubectl cp` needs a shell and tar, which the etcd images lack. With a
+ * backup job, it is the one that a private registry has already.
  */
 function chooseHelperImage(context: RunbookContext): string {
-  const backupCronJob = findBackupCronJob(context) ?? null
-  return findImageByContainerNames(backupCronJob, ['shell']) || 'busybox:stable'
+  const backupCronJob = findBackupCronJob(context)
+  if (!backupCronJob) return 'busybox:stable'
+  const mirror = read.string(context.view.effectiveValues, [
+    'controlPlane',
+    'advanced',
+    'defaultImageRegistry',
+  ])
+  return (
+    findImageByContainerNames(backupCronJob, ['shell']) ||
+    `${mirror || 'docker.io'}/${busyboxRepositoryAndTag}`
+  )
 }
 
 function buildPodSpec(workload: NamedWorkload, image: string, mountPath: string): JsonObject {
+  // A new volume is created where this pod runs, so the workload must be able to run there too.
+  const affinity = pickNonEmptyFields(read.object(workload.podSpec, ['affinity']), ['nodeAffinity'])
   return {
     automountServiceAccountToken: false,
     terminationGracePeriodSeconds: 1,
     ...pickNonEmptyFields(workload.podSpec, inheritedPodFields),
+    ...pickNonEmptyFields({ affinity }, ['affinity']),
     containers: [
       {
         name: 'restore',

@@ -50,11 +50,9 @@ export interface BackupProcedures {
 export const backupToRestoreVariable = wordWithShellVariables('$BACKUP')
 export const newBackupVariable = wordWithShellVariables('$backup')
 
-export const buildBackupNamePrompt = (): RunbookBlock =>
-  runbookBlock.command(
-    declarePlaceholderVariable('BACKUP', 'NAME'),
-    t`Replace NAME with the name that the backup printed.`,
-  )
+export const buildBackupNamePrompt = (
+  note = t`Replace NAME with the name that the backup printed.`,
+): RunbookBlock => runbookBlock.command(declarePlaceholderVariable('BACKUP', 'NAME'), note)
 
 const currentTimeWord = wordWithShellVariables('$(date +%Y%m%d-%H%M%S)')
 
@@ -105,18 +103,24 @@ export const buildRenameToBackupCommands = (
 
 /**
  * Saves the values of the release in a private file beside a backup, if the command that prints them
- * succeeds.
+ * succeeds. Its header tells the page the name and the version, because Helm's record is lost with the
+ * namespace.
  */
 export const buildSaveValuesCommands = (
-  { config }: CommandTarget,
+  { config: { release } }: CommandTarget,
   printValuesCommand: PrintedCommand,
+  printChartLabelCommand: PrintedCommand,
 ): readonly PrintedCommand[] => [
   assignShellVariable('values', printValuesCommand),
-  assignShellVariable('file', concatShellWords(`${config.release.name}-`, currentTimeWord, '.values.yaml')),
+  shellCode`test "$values" != null || values='{}'`,
+  assignShellVariable('chart', printChartLabelCommand),
+  assignShellVariable('file', concatShellWords(`${release.name}-`, currentTimeWord, '.values.yaml')),
   shellCode`umask 077`,
   buildShellCommand(
     'printf',
     String.raw`%s\n`,
+    wordWithShellVariables('# Backup, vCluster ${chart#vcluster-}'),
+    `# Name ${release.name}, namespace ${release.namespace}.`,
     wordWithShellVariables('$values'),
     redirectToFile(wordWithShellVariables('$file')),
   ),
@@ -200,6 +204,20 @@ export const buildStartWorkloadCommands = (
  */
 export const restoringAnnotation = 'vcluster-wizard/restoring'
 
+/** Sets `$state`. `0,true` means that the control plane has no replicas, and is marked as being restored. */
+export function buildReadRestoreStateCommand(
+  context: RunbookContext,
+  replicasField = '.spec.replicas',
+): PrintedCommand {
+  const output = `jsonpath={${replicasField}},{.metadata.annotations.${restoringAnnotation}}`
+  return assignShellVariable(
+    'state',
+    kubectl(context, 'get', context.controlPlane.kindAndName, ['--output', output]),
+  )
+}
+
+export const unfinishedRestoreMessage = 'a restore has not finished. Run it again first.'
+
 /**
  * Prepares a restore: retains the volumes of workloads, marks the control plane as restoring, and stops it.
  */
@@ -211,12 +229,43 @@ export const buildStopControlPlaneForRestore = (context: RunbookContext): readon
   ...buildStopWorkloadCommands(context, context.controlPlane),
 ]
 
+// A trailing hyphen makes kubectl remove the annotation.
+export const buildRemoveRestoringMarkCommand = (context: RunbookContext): PrintedCommand =>
+  kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}-`)
+
 /** Ends a restore: removes the mark, and starts the control plane. */
 export const buildStartControlPlaneAfterRestore = (context: RunbookContext): readonly PrintedCommand[] => [
-  // A trailing hyphen makes kubectl remove the annotation.
-  kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}-`),
+  buildRemoveRestoringMarkCommand(context),
   ...buildStartWorkloadCommands(context, context.controlPlane),
 ]
+
+export const buildCreateObjectCommand = (target: CommandTarget, objectJson: ShellWord): PrintedCommand =>
+  pipeCommands(buildShellCommand('printf', '%s', objectJson), kubectl(target, 'create', ['--filename', '-']))
+
+export interface TemporaryPod {
+  readonly name: string
+  /** `pod/NAME`, for kubectl. */
+  readonly kindAndName: string
+  /** The commands that start the pod. The first one deletes a pod that a failed run has left behind. */
+  readonly startCommands: readonly PrintedCommand[]
+  readonly deleteCommand: PrintedCommand
+}
+
+export function buildTemporaryPod(
+  target: CommandTarget,
+  name: string,
+  image: string,
+  overrides: ShellWord,
+): TemporaryPod {
+  const kindAndName = `pod/${name}`
+  const deleteCommand = kubectl(target, 'delete', kindAndName, ['--ignore-not-found'])
+  const startCommands = [
+    deleteCommand,
+    kubectl(target, 'run', name, ['--image', image], ['--overrides', overrides]),
+    kubectl(target, 'wait', kindAndName, ['--for', 'condition=Ready'], ['--timeout', '5m']),
+  ]
+  return { name, kindAndName, startCommands, deleteCommand }
+}
 
 /** Marks where `toJsonWordWithVariables` inserts a shell variable. */
 export const jsonVariableSlot = '\0'
@@ -250,7 +299,7 @@ export const buildManualRestoreBlocks = (
   runbookBlock.introduction(
     t`Start the control plane only if the restore had no error. With an empty store, it deletes all workloads:`,
   ),
-  runbookBlock.command(buildStartControlPlaneAfterRestore(context)),
+  runbookBlock.titledCommand(t`Start the control plane`, buildStartControlPlaneAfterRestore(context)),
 ]
 
 /** Stops the control plane after the checks of the backup. Without checks, the user is asked to check it. */
@@ -262,12 +311,14 @@ function buildCheckAndStopBlocks(
   if (checks.length === 0) {
     return [
       runbookBlock.introduction(t`Make sure that the backup is complete, then stop the control plane:`),
-      runbookBlock.command(buildFailFastSubshell(...stopCommands)),
+      runbookBlock.titledCommand(t`Stop the control plane`, buildFailFastSubshell(...stopCommands)),
     ]
   }
   return [
     buildBackupNamePrompt(),
-    runbookBlock.introduction(t`Check the backup, and stop the control plane:`),
-    runbookBlock.command(runWithWorkFolder(...checks, ...stopCommands)),
+    runbookBlock.titledCommand(
+      t`Check the backup, and stop the control plane`,
+      runWithWorkFolder(...checks, ...stopCommands),
+    ),
   ]
 }

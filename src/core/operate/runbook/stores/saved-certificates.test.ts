@@ -10,7 +10,8 @@ const programs = {
       config*) echo "\${CURRENT-CONTEXT}" ;;
       'get sts,'*) echo statefulset/shop ;;
       'get secret/'*) real cat secret ;;
-      'get namespace '*) echo "\${CREATED-2027-01-02T00:00:00Z}" ;;
+      'get namespace '*) echo team ;;
+      'get service/'*) echo "\${CREATED-2027-01-02T00:00:00Z}" ;;
       'get pod,pvc '*) echo "\${WORKLOADS-}" ;;
       'get statefulset/'*) echo 1 ;;
       patch*'{.kind}'*) echo "\${IDENTITY-Secret/team/shop-certs}" ;;
@@ -24,7 +25,10 @@ const programs = {
 async function putBack(secret: string, variables: Texts = {}) {
   const { all } = (await chaptersOf({})).chapter('lost-namespace')
   const machine = scratchMachine({ secret }, programs)
-  return { ...machine.run(all.join('\n'), variables), files: machine.files() }
+  return {
+    ...machine.run(all.filter((text) => text.includes('CERTIFICATES')).join('\n'), variables),
+    files: machine.files(),
+  }
 }
 
 test('certificates are saved privately, and a failed save keeps the earlier file', async () => {
@@ -45,12 +49,16 @@ test.each([
   expect((await putBack(secret)).files).toEqual({ secret: 'ca.key: old', ...copies })
 })
 
+test('certificates are put back before the installation', async () => {
+  expect((await putBack('', { CREATED: '' })).files).toEqual({ secret: 'ca.key: old' })
+})
+
 test.each<[Texts, string]>([
   [{ IDENTITY: '' }, 'not a copy'],
   [{ IDENTITY: 'Secret/other/shop-certs' }, 'not a copy'],
   [{ KEY: '' }, 'lacks a key'],
   [{ CURRENT: 'production' }, 'HOST_CONTEXT'],
-  [{ CREATED: '2026-12-31T00:00:00Z' }, 'not recreated'],
+  [{ CREATED: '2026-12-31T00:00:00Z' }, 'not installed again'],
   [{ WORKLOADS: 'pod/web' }, 'has workloads'],
 ])('nothing changes with %j', async (variables, reason) => {
   const { err, files } = await putBack('ca.key: new', variables)

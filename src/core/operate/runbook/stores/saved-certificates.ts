@@ -14,15 +14,16 @@ import {
   buildShellAssertion,
   declarePlaceholderVariable,
   indentCommands,
+  prependShellCheck,
   shellCode,
 } from '../../../text/shell/compose.ts'
-import { addKubeContextGuards } from '../host-guard.ts'
+import { buildRemainsExistGuard } from '../host-guard.ts'
 import { getSecretAndLeaseNames, type RunbookContext } from '../runbook-context.ts'
 import { kubectl, kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../write.ts'
 import { buildRenameToBackupCommands, getWorkFilePath, runWithWorkFolder } from './procedure.ts'
 
 // The commands that save the Secret with the certificates of a virtual cluster, and put it back after its
-// namespace was deleted. Kubeconfigs and tokens are only valid with the keys in that Secret.
+// namespace was deleted or its release uninstalled. Kubeconfigs and tokens are only valid with its keys.
 
 const savedFile = toInputFileArgument(wordWithShellVariables('$CERTIFICATES'))
 const authorityOutput = String.raw`jsonpath={.data.ca\.crt}`
@@ -39,26 +40,38 @@ export function buildSaveCertificatesBlock(context: RunbookContext): RunbookBloc
 }
 
 export function buildPutCertificatesBackBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const { name, namespace } = context.config.release
+  const findNamespaceCommand = kubectlWithoutNamespace(context, 'get', 'namespace', namespace, [
+    '--ignore-not-found',
+  ])
   const script = runWithWorkFolder(
     ...buildFileChecks(context),
     assignShellVariable('saved', buildReadFileCommand(authorityOutput)),
     assignShellVariable('current', buildReadSecretCommand(context, authorityOutput, ['--ignore-not-found'])),
     shellCode`test "$saved" != "$current" || { echo 'The certificates are already in place.'; exit 0; }`,
-    ...buildNewNamespaceCheck(context),
+    ...buildNewInstallationCheck(context),
     ...buildNotInUseCheck(context),
     ...buildWriteSecretCommands(context),
   )
-  return addKubeContextGuards(context, [
+  return [
     runbookBlock.command(
       declarePlaceholderVariable('CERTIFICATES', 'FILE'),
       t`Replace FILE with the file of the saved certificates. If you have none, skip "Put the certificates back".`,
     ),
     runbookBlock.titledCommand(
       t`Put the certificates back`,
-      script,
-      t`They take effect with the restore. Certificates that the block replaces are saved in a file: keep it out of Git.`,
+      prependShellCheck(buildRemainsExistGuard(findNamespaceCommand, 'namespace'), script),
+      t`Certificates that the block replaces are saved in a file: keep it out of Git.`,
     ),
-  ])
+    runbookBlock.introduction(
+      t`Only if it printed "Replaced:", because a new installation was running already:`,
+    ),
+    runbookBlock.titledCommand(
+      t`Restart with the old certificates`,
+      kubectl(context, 'delete', 'pod', ['--selector', `app in (vcluster,vcluster-etcd),release=${name}`]),
+      t`If you scaled the control plane to 0, and it still has its data, scale it up again.`,
+    ),
+  ]
 }
 
 function buildSaveCommands(
@@ -93,19 +106,19 @@ function buildFileChecks(context: RunbookContext): readonly PrintedCommand[] {
   ]
 }
 
-/** A namespace that was deleted and created again is newer than every Secret that it had before. */
-function buildNewNamespaceCheck(context: RunbookContext): readonly PrintedCommand[] {
+/** The Secret is deleted with the Service, so the Service must be gone, or newer than the saved Secret. */
+function buildNewInstallationCheck(context: RunbookContext): readonly PrintedCommand[] {
   const timeOutput = 'jsonpath={.metadata.creationTimestamp}'
-  const { namespace } = context.config.release
+  const service = `service/${context.config.release.name}`
   return [
     assignShellVariable('secret_time', buildReadFileCommand(timeOutput)),
     assignShellVariable(
-      'namespace_time',
-      kubectlWithoutNamespace(context, 'get', 'namespace', namespace, ['--output', timeOutput]),
+      'service_time',
+      kubectl(context, 'get', service, ['--ignore-not-found'], ['--output', timeOutput]),
     ),
     buildShellAssertion(
-      shellCode`test -n "$secret_time" && expr "$namespace_time" '>' "$secret_time" >/dev/null`,
-      'the namespace was not recreated after these certificates were issued.',
+      shellCode`test -z "$service_time" || { test -n "$secret_time" && expr "$service_time" '>' "$secret_time" >/dev/null; }`,
+      'this virtual cluster was not installed again after these certificates were issued. Check the file and the context.',
     ),
   ]
 }
@@ -117,15 +130,22 @@ function buildNewNamespaceCheck(context: RunbookContext): readonly PrintedComman
 function buildNotInUseCheck(context: RunbookContext): readonly PrintedCommand[] {
   const { kindAndName } = context.controlPlane
   const selector = `vcluster.loft.sh/managed-by=${context.config.release.name},vcluster.loft.sh/namespace!=kube-system`
-  const readReplicas = kubectl(context, 'get', kindAndName, ['--output', 'jsonpath={.spec.replicas}'])
+  const readReplicas = kubectl(
+    context,
+    'get',
+    kindAndName,
+    ['--ignore-not-found'],
+    ['--output', 'jsonpath={.spec.replicas}'],
+  )
   return [
     assignShellVariable(
       'workloads',
       kubectl(context, 'get', 'pod,pvc', ['--selector', selector], ['--output', 'name']),
     ),
+    assignShellVariable('replicas', readReplicas),
     buildShellAssertion(
-      shellCode`test -z "$workloads" || test "$(${readReplicas})" = 0`,
-      `this virtual cluster has workloads. To restore over them, first scale ${kindAndName} to 0.`,
+      shellCode`test -z "$workloads" || test -z "$replicas" || test "$replicas" = 0`,
+      `this virtual cluster has workloads. To go on, pause Flux or Argo CD, and scale ${kindAndName} to 0.`,
     ),
   ]
 }

@@ -4,6 +4,7 @@ import {
   buildShellCommand,
   wordWithShellVariables,
   redirectFromFile,
+  type ShellWord,
   toInputFileArgument,
 } from '../../../text/shell/command.ts'
 import {
@@ -33,14 +34,12 @@ const archiveDeclaration = declarePlaceholderVariable('ARCHIVE', 'FILE')
  * With a damaged block in SQLite, vCluster uploads a valid archive that ends early. The syncer's mappings are
  * the last keys, so they prove that it is complete. Measured with 0.36.1.
  */
-const syncerMappingsCheck = buildShellAssertion(
+export const buildSyncerMappingsTest = (archive: ShellWord): PrintedCommand =>
   pipeCommands(
     // GNU tar takes a file name with a colon, as our S3 backups have, for an address on another host.
-    buildShellCommand('tar -tzf -', redirectFromFile(archiveVariable)),
+    buildShellCommand('tar -tzf -', redirectFromFile(archive)),
     buildShellCommand('grep -c', 'vcluster/mappings/'),
-  ),
-  incompleteBackupMessage,
-)
+  )
 
 /**
  * Builds commands that fail if the downloaded snapshot is damaged or empty. A snapshot that ends early is
@@ -50,7 +49,11 @@ export function buildArchiveCheckCommands({
   expectsSyncerMappings,
 }: ExpectedContent): readonly PrintedCommand[] {
   const checksumCheck = buildShellCommand('gzip -t', toInputFileArgument(archiveVariable))
-  if (expectsSyncerMappings) return [checksumCheck, syncerMappingsCheck]
+  if (expectsSyncerMappings)
+    return [
+      checksumCheck,
+      buildShellAssertion(buildSyncerMappingsTest(archiveVariable), incompleteBackupMessage),
+    ]
   const printContentCommand = buildShellCommand('gzip -dc', toInputFileArgument(archiveVariable))
   return [checksumCheck, requireNonEmptyBackup(printContentCommand)]
 }

@@ -1,6 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import { helmDriverOption } from '../../../exchange/installers/shared/commands.ts'
-import { type PrintedCommand, buildShellCommand, type ShellOption } from '../../../text/shell/command.ts'
+import {
+  type PrintedCommand,
+  buildShellCommand,
+  type ShellOption,
+  type ShellWord,
+} from '../../../text/shell/command.ts'
 import {
   assignShellVariable,
   buildExitTrap,
@@ -40,14 +45,14 @@ export const snapshotProcedures: BackupProcedures = {
     ...buildArchiveCheckBlocks({ expectsSyncerMappings: hasSyncerMappingsInSnapshot(context) }),
   ],
   restore: (context) => [
-    runbookBlock.text(describeRestore(context)),
+    runbookBlock.text(describeSnapshotRestore(context)),
     runbookBlock.warning(describeCheckLimits(context)),
     ...buildBlockedPortsWarning(context),
     buildSnapshotAddressPrompt(),
     runbookBlock.titledCommand(
       t`Replace all data with the snapshot`,
       buildRestoreScript(context),
-      t`You should see "Successfully restored snapshot". If the restore fails or is interrupted, the block stops the control plane. Do not start it, because an empty store deletes all workloads: remove the cause, and run the block again.`,
+      describeCliRestoreResult(),
     ),
     ...runbookBlock.list(explainRestoreErrors(context)),
   ],
@@ -123,7 +128,7 @@ function buildRestoreScript(context: RunbookContext): PrintedCommand {
     // step, and replaces the data while the pod still runs (measured with 0.36.1).
     ...buildStopControlPlaneForRestore(context),
     buildDeleteEarlierRestoreCommand(context),
-    ...buildCliRestoreCommands(context),
+    ...buildCliRestoreCommands(context, backupToRestoreVariable),
     ...buildStartControlPlaneAfterRestore(context),
   )
 }
@@ -142,7 +147,7 @@ function buildAddressCheckCommands(context: RunbookContext): readonly PrintedCom
  * labels, but later searches for the claim by its labels. Each further restore would then fail with "already
  * exists".
  */
-function buildLabelFirstClaimCommands(context: RunbookContext): readonly PrintedCommand[] {
+export function buildLabelFirstClaimCommands(context: RunbookContext): readonly PrintedCommand[] {
   const { claimNamesPerPod, matchLabels } = context.controlPlane
   const [claimName] = claimNamesPerPod.flat()
   if (claimName === undefined) return []
@@ -157,7 +162,7 @@ function buildLabelFirstClaimCommands(context: RunbookContext): readonly Printed
  * Deletes the pod of an interrupted `vcluster restore`, which may still write to the volume, and waits until
  * it is gone. After a closed terminal, nothing else deletes it or its Secret.
  */
-function buildDeleteEarlierRestoreCommand(context: RunbookContext): PrintedCommand {
+export function buildDeleteEarlierRestoreCommand(context: RunbookContext): PrintedCommand {
   return kubectl(context, 'delete', 'pod', ['--selector', 'app=vcluster-snapshot'], ['--timeout', '5m'])
 }
 
@@ -166,7 +171,10 @@ function buildDeleteEarlierRestoreCommand(context: RunbookContext): PrintedComma
  * Otherwise, the control plane might run with an empty store, because the CLI starts it even after an error
  * (measured with 0.36.1).
  */
-function buildCliRestoreCommands(context: RunbookContext): readonly PrintedCommand[] {
+export function buildCliRestoreCommands(
+  context: RunbookContext,
+  address: ShellWord,
+): readonly PrintedCommand[] {
   const pausedAnnotation = buildPausedAnnotationCommands(context)
   const stopCommand = buildScaleWorkloadCommand(context, context.controlPlane, 0)
   // A failing command exits the script, and the shell then runs the commands of this trap.
@@ -178,7 +186,7 @@ function buildCliRestoreCommands(context: RunbookContext): readonly PrintedComma
     // The CLI also exits with 0 if its pod is stopped halfway (measured with 0.37.0-rc.1).
     buildShellAssertion(
       pipeCommands(
-        getSnapshotCli(context).buildCommand('restore', backupToRestoreVariable),
+        getSnapshotCli(context).buildCommand('restore', address),
         shellCode`tee -a /dev/stderr`,
         buildShellCommand('grep -c', 'Successfully restored snapshot'),
       ),
@@ -189,7 +197,10 @@ function buildCliRestoreCommands(context: RunbookContext): readonly PrintedComma
   ]
 }
 
-function describeRestore({ topology, controlPlane }: RunbookContext): string {
+export const describeCliRestoreResult = (): string =>
+  t`You should see "Successfully restored snapshot". If the restore fails or is interrupted, the block stops the control plane. Do not start it, because an empty store deletes all workloads: remove the cause, and run the block again.`
+
+export function describeSnapshotRestore({ topology, controlPlane }: RunbookContext): string {
   const hasSeveralEtcdMembers = topology.store === 'embedded-etcd' && controlPlane.replicas > 1
   return hasSeveralEtcdMembers
     ? t`The block stops the control plane, restores the snapshot in a separate pod and starts the control plane again. It deletes the volumes of the etcd members: the first member gets the restored data, and the others join it with empty volumes. All workload pods are recreated.`

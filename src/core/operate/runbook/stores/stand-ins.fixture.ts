@@ -5,6 +5,11 @@ import { collectRunbookContext } from '../runbook-context.ts'
 import { buildRunbook } from '../runbook.ts'
 import { sampleValues } from '../sample-values.fixture.ts'
 import type { RunbookBlock } from '../write.ts'
+import {
+  type BackupJob,
+  buildBackupJobManifest,
+  defaultBackupJob,
+} from '../../../chart/generators/backup-job.ts'
 
 /** The content of an intact backup. */
 export const data = 'data /registry/namespaces/kube-system'
@@ -44,7 +49,7 @@ export const storePrograms = {
     esac`,
   kubectl: `
     case $1 in
-      get) case $2 in sts,*) echo pod/shop-0 ;; esac ;;
+      get) case $* in 'get sts,'*) echo pod/shop-0 ;; *labels.chart*) echo vcluster-0.36.7 ;; esac ;;
       config) echo CONTEXT ;;
       run) pod_=$*; case $pod_ in *'"claimName":"data-'*) pod_=\${pod_#*'"claimName":"'}; pod_=/\${pod_%%'"'*} ;; *) pod_= ;; esac ;;
       cp) rooted cp -R "$2" "$pod_\${3#*:}" ;;
@@ -66,11 +71,19 @@ export const commandsIn = (blocks: readonly RunbookBlock[]): readonly string[] =
 export const wordsIn = (blocks: readonly RunbookBlock[]): string =>
   blocks
     .flatMap((block) => {
-      if (block.kind === 'command') return block.note ?? []
+      if (block.kind === 'command') return [block.title ?? [], block.note ?? []].flat()
       if ('text' in block) return block.text
       return 'items' in block ? block.items : block.rows.flat()
     })
     .join('\n')
+
+/** Values with scheduled backups. */
+export const withBackupJob = (job: Partial<BackupJob>, values: JsonObject = {}): JsonObject => ({
+  ...values,
+  experimental: {
+    deploy: { host: { manifestsTemplate: buildBackupJobManifest({ ...defaultBackupJob, ...job }) } },
+  },
+})
 
 export const shop = { config: { release: { name: 'shop', namespace: 'team' } } }
 
@@ -97,7 +110,17 @@ export async function chaptersOf(values: string | JsonObject, chart = '0.36', pa
     const commands = commandsIn(blocks)
       .map(withoutGuard)
       .filter((text) => !/^(?:kubectl get pv |VOLUME=|ARCHIVE=|HOST_CONTEXT=)|\.certs\.yaml/.test(text))
-    return { all: commandsIn(blocks), commands, script: commands.join('\n'), words: wordsIn(blocks) }
+    const scriptOf = (title: string) =>
+      commandsIn(blocks.filter((block) => block.kind === 'command' && block.title?.startsWith(title))).join(
+        '\n',
+      )
+    return {
+      all: commandsIn(blocks),
+      scriptOf,
+      commands,
+      script: commands.join('\n'),
+      words: wordsIn(blocks),
+    }
   }
   return { view: input.view, backUp: chapter('back-up'), restore: chapter('restore'), chapter }
 }

@@ -1,19 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
+import { type PrintedCommand, wordWithShellVariables, type ShellWord } from '../../../text/shell/command.ts'
 import {
-  type PrintedCommand,
-  buildShellCommand,
-  wordWithShellVariables,
-  type ShellWord,
-} from '../../../text/shell/command.ts'
-import {
-  assignShellVariable,
   buildLoopOverWords,
   buildExitTrap,
   buildShellAssertion,
-  pipeCommands,
   buildFailFastSubshell,
   shellCode,
 } from '../../../text/shell/compose.ts'
+import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { readObjectName, type RunbookContext } from '../runbook-context.ts'
 import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
@@ -25,13 +19,15 @@ import {
   buildSetBackupNameCommand,
   buildPrintBackupNameCommand,
   buildManualRestoreBlocks,
-  restoringAnnotation,
+  buildReadRestoreStateCommand,
+  unfinishedRestoreMessage,
   formatRestoreRetryNote,
   buildScaleWorkloadCommand,
   buildStartControlPlaneAfterRestore,
   buildStartWorkloadCommands,
   buildStopControlPlaneForRestore,
   buildStopWorkloadCommands,
+  buildCreateObjectCommand,
 } from './procedure.ts'
 
 // The runbook's commands to back up and restore with VolumeSnapshots. They are for a backing store on volume
@@ -77,7 +73,7 @@ function buildBackupBlocks(
     buildLoopOverWords(
       'claim',
       claimNames,
-      buildCreateCommand(context, buildVolumeSnapshotJson()),
+      buildCreateObjectCommand(context, buildVolumeSnapshotJson()),
       buildWaitForSnapshotCommand(context, newSnapshotName),
     ),
     buildPrintBackupNameCommand(),
@@ -119,7 +115,7 @@ function buildRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
     'claim',
     claimNames,
     kubectl(context, 'delete', wordWithShellVariables('pvc/$claim'), ['--ignore-not-found']),
-    buildCreateCommand(context, buildRestoredClaimJson(context, dataVolume.templateName)),
+    buildCreateObjectCommand(context, buildRestoredClaimJson(context, dataVolume.templateName)),
   )
   const restoreScript = buildFailFastSubshell(
     snapshotsReadyCheck,
@@ -143,26 +139,10 @@ function buildRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
  * plane, which must not happen on a half-restored volume.
  */
 function buildUnfinishedRestoreCheck(context: RunbookContext): readonly PrintedCommand[] {
-  const outputFormat = `jsonpath={.spec.replicas},{.metadata.annotations.${restoringAnnotation}}`
-  const readStateCommand = kubectl(context, 'get', context.controlPlane.kindAndName, [
-    '--output',
-    outputFormat,
-  ])
   return [
-    assignShellVariable('state', readStateCommand),
-    // `0,true` means that the control plane has no replicas, and is marked as being restored.
-    buildShellAssertion(
-      shellCode`test "$state" != 0,true`,
-      'a restore has not finished. Run it again first.',
-    ),
+    buildReadRestoreStateCommand(context),
+    buildShellAssertion(shellCode`test "$state" != 0,true`, unfinishedRestoreMessage),
   ]
-}
-
-function buildCreateCommand(context: RunbookContext, objectJson: ShellWord): PrintedCommand {
-  return pipeCommands(
-    buildShellCommand('printf', '%s', objectJson),
-    kubectl(context, 'create', ['--filename', '-']),
-  )
 }
 
 function buildWaitForSnapshotCommand(context: RunbookContext, snapshotName: string): PrintedCommand {
@@ -194,18 +174,25 @@ function buildVolumeSnapshotJson(): ShellWord {
  * Returns the claim that the StatefulSet would create, with its snapshot as the data source. The first
  * `jsonVariableSlot` is replaced by the name of the claim, and the second by the name of the snapshot.
  */
-function buildRestoredClaimJson({ controlPlane }: RunbookContext, templateName: string): ShellWord {
-  const claimTemplate = controlPlane.claimTemplates.find(
-    (template) => readObjectName(template) === templateName,
-  )
-  const restoredClaim = {
+function buildRestoredClaimJson(context: RunbookContext, templateName: string): ShellWord {
+  const restoredClaim = buildClaimFromTemplate(context, templateName, jsonVariableSlot, {
+    dataSource: { apiGroup: snapshotApiGroup, kind: 'VolumeSnapshot', name: jsonVariableSlot },
+  })
+  return toJsonWordWithVariables(restoredClaim, claimVariable, wordWithShellVariables(snapshotToRestoreName))
+}
+
+/** Returns a claim as the StatefulSet of the control plane would create it. */
+export function buildClaimFromTemplate(
+  { controlPlane }: RunbookContext,
+  templateName: string,
+  name: string,
+  extraSpec: JsonObject = {},
+): JsonObject {
+  const template = controlPlane.claimTemplates.find((candidate) => readObjectName(candidate) === templateName)
+  return {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
-    metadata: { name: jsonVariableSlot, labels: controlPlane.matchLabels },
-    spec: {
-      ...read.object(claimTemplate ?? {}, ['spec']),
-      dataSource: { apiGroup: snapshotApiGroup, kind: 'VolumeSnapshot', name: jsonVariableSlot },
-    },
+    metadata: { name, labels: controlPlane.matchLabels },
+    spec: { ...read.object(template ?? {}, ['spec']), ...extraSpec },
   }
-  return toJsonWordWithVariables(restoredClaim, claimVariable, wordWithShellVariables(snapshotToRestoreName))
 }

@@ -98,24 +98,37 @@ function buildRetainVolumesLoop(
     ...claimFilters,
     volumeNamesOption,
   )
-  const currentVolume = wordWithShellVariables('$volume')
-  const readPolicyCommand = buildReadVolumeCommand(
-    context,
-    currentVolume,
-    '.spec.persistentVolumeReclaimPolicy',
-  )
-  const retainCommand = buildPatchVolumeCommand(
-    context,
-    currentVolume,
-    buildPolicyPatch('Retain', getClusterWideName(context)),
-  )
-  const loopBody = [
-    assignShellVariable('policy', readPolicyCommand),
-    shellCode`test "$policy" = Retain || ${retainCommand}`,
-  ]
+  const loopBody = buildRetainVolumeCommands(context, wordWithShellVariables('$volume'))
   return [
     assignShellVariable('volumes', listVolumesCommand),
     buildLoopOverVariable('volume', 'volumes', ...loopBody),
+  ]
+}
+
+export function buildRetainVolumeCommands(
+  context: RunbookContext,
+  volume: ShellWord,
+): readonly PrintedCommand[] {
+  const patch = buildPolicyPatch('Retain', getClusterWideName(context))
+  return [
+    assignShellVariable(
+      'policy',
+      buildReadVolumeCommand(context, volume, '.spec.persistentVolumeReclaimPolicy'),
+    ),
+    shellCode`test "$policy" = Retain || ${buildPatchVolumeCommand(context, volume, patch)}`,
+  ]
+}
+
+/** Builds commands that let the next claim with the old name bind a volume. They can run twice. */
+export function buildReserveVolumeCommands(
+  context: RunbookContext,
+  volume: ShellWord,
+): readonly PrintedCommand[] {
+  const patchCommand = buildPatchVolumeCommand(context, volume, allowRebindPatch, ['--type', 'json'])
+  return [
+    assignShellVariable('phase', buildReadVolumeCommand(context, volume, '.status.phase')),
+    shellCode`case "$phase" in Available | Bound) ;; *) ${patchCommand} ;; esac`,
+    shellCode`echo ${volume} is ready for its claim.`,
   ]
 }
 
@@ -153,7 +166,7 @@ function buildReuseVolumeBlocks(context: RunbookContext): readonly RunbookBlock[
       shellCode`test -z "$bound" || test "$bound" = ${chosenVolume}`,
       'the claim has another volume. Scale its workload to 0, and delete the claim.',
     ),
-    buildPatchVolumeCommand(context, chosenVolume, allowRebindPatch, ['--type', 'json']),
+    ...buildReserveVolumeCommands(context, chosenVolume),
   )
   return [
     runbookBlock.text(
@@ -164,7 +177,7 @@ function buildReuseVolumeBlocks(context: RunbookContext): readonly RunbookBlock[
     ),
     runbookBlock.introduction(t`Then replace VOLUME:`),
     runbookBlock.titledCommand(
-      t`Release the volume for a new claim`,
+      t`Reuse a volume`,
       [chosenVolumeDeclaration, rebindScript],
       t`If the claim is gone, recreate it now with the same name, class and size; a StatefulSet does that itself. Then scale the workload up again.`,
     ),
@@ -173,7 +186,8 @@ function buildReuseVolumeBlocks(context: RunbookContext): readonly RunbookBlock[
 
 /**
  * Explains how to set the chosen volume back to Delete. The script stops if its claim is being deleted: such
- * a claim stays Bound while a pod uses it, and the next restart of that pod would then erase the volume.
+ * a claim stays Bound while a pod uses it, and the next restart of that pod would then erase the volume. It
+ * also keeps a volume that a restored claim waits for, and a Retain that the user chose.
  */
 function buildResetPolicyBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const resetScript = buildFailFastSubshell(
@@ -183,13 +197,29 @@ function buildResetPolicyBlocks(context: RunbookContext): readonly RunbookBlock[
       shellCode`test -z "$deleted"`,
       'the claim of this volume is being deleted. Keep Retain.',
     ),
+    assignShellVariable('phase', buildReadClaimCommand(context, '.status.phase')),
+    buildShellAssertion(
+      shellCode`test -z "$phase" || test "$phase" = Bound`,
+      'a claim waits for this volume. Run "Reuse a volume" instead.',
+    ),
+    assignShellVariable(
+      'label',
+      buildReadVolumeCommand(context, chosenVolume, `.metadata.labels.${retainedLabel}`),
+    ),
+    buildShellAssertion(
+      shellCode`test -n "$label"`,
+      'this volume is not in the list above, so its policy stays as it is.',
+    ),
     buildPatchVolumeCommand(context, chosenVolume, buildPolicyPatch('Delete', null)),
   )
   return [
     runbookBlock.introduction(
-      t`Finally, set each volume back to Delete. For a Released one, this deletes its data:`,
+      t`Finally, replace VOLUME with each volume of the list that is Bound, or that you no longer need:`,
     ),
-    runbookBlock.titledCommand(t`Set the volume back to Delete`, [chosenVolumeDeclaration, resetScript]),
+    runbookBlock.titledCommand(t`Set a volume back to Delete, which erases it if it is Released`, [
+      chosenVolumeDeclaration,
+      resetScript,
+    ]),
   ]
 }
 
@@ -219,7 +249,7 @@ function buildReadClaimCommand(context: RunbookContext, jsonPath: string): Print
   )
 }
 
-function buildReadVolumeCommand(
+export function buildReadVolumeCommand(
   context: RunbookContext,
   volume: ShellWord,
   jsonPath: string,
@@ -227,7 +257,7 @@ function buildReadVolumeCommand(
   return kubectlWithoutNamespace(context, 'get', 'pv', volume, buildJsonPathOption(jsonPath))
 }
 
-function buildPatchVolumeCommand(
+export function buildPatchVolumeCommand(
   context: RunbookContext,
   volume: ShellWord,
   patch: Json,

@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest'
+import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'
+import { sampleValues } from '../sample-values.fixture.ts'
+import { chaptersOf, withBackupJob } from '../stores/stand-ins.fixture.ts'
+
+/**
+ * The volume `old.CLAIM` is from that claim. A claim has `$BOUND.CLAIM`, and the old one once it is
+ * recreated.
+ */
+const kubectl = `
+  case "$*" in
+    config*) echo "\${CURRENT-CONTEXT}" ;;
+    'get sts,'* | 'get pv --'*) echo found ;;
+    'get namespace '*) echo "\${NAMESPACE-}" ;;
+    'get statefulset/'*) echo "\${STATE-1,}" ;;
+    *claimRef.namespace*) case $3 in foreign.*) echo other ;; *) echo team ;; esac ;;
+    *claimRef.name*) echo "\${3#*.}" ;;
+    'get pv '*status.phase*) echo Released ;;
+    'get pvc/'*) if [ -e deleted ]; then echo "\${REBOUND-old}.\${2#*/}"; else echo "\${BOUND-old}.\${2#*/}"; fi ;;
+    'delete pvc/'*) : > deleted ;;
+  esac`
+
+async function run(title: string, variables: Texts, store = 'embedded SQLite') {
+  const script = (await chaptersOf(store)).chapter('lost-namespace').scriptOf(title)
+  const { ok, err, calls } = scratchMachine({}, { kubectl }).run(script, {
+    VOLUMES: 'old.data-shop-0',
+    ...variables,
+  })
+  return {
+    ok,
+    err,
+    changes: calls.join('\n').match(/(?:patch pv |delete pvc)\S+|replicas=\d|"Retain"/g) ?? [],
+  }
+}
+
+test.each([
+  ['SQLite', {}],
+  ['SQLite with S3', withBackupJob({ store: 'sqlite', storage: 's3', bucket: 's3://ab' })],
+  ['etcd with a volume', withBackupJob({}, sampleValues['deployed etcd']?.[0])],
+])(
+  'for %s, it asks for each variable once, erases no volume and needs no other section',
+  async (_, values) => {
+    const { all, words } = (await chaptersOf(values)).chapter('lost-namespace')
+    const script = all.join('\n')
+    const used = new Set(script.match(/(?<=\$\{?)(?!ZSH_)[A-Z_]+/g))
+    expect(script.match(/^[A-Z_]+(?==)/gm)?.toSorted()).toEqual([...used].toSorted())
+    expect(all[0]).toBe("HOST_CONTEXT='CONTEXT'")
+    expect(script).not.toContain('"Delete"')
+    expect(words).not.toMatch(/"(?:Restore|Install|Before you start)/)
+  },
+)
+
+test.each<[Texts, string, string?]>([
+  [{ VOLUMES: 'old.web foreign.data-shop-0' }, 'not from team'],
+  [{ VOLUMES: 'old.web older.web' }, 'the same claim'],
+  [{ VOLUMES: 'old.data-shop-etcd-0 old.data-shop-etcd-2' }, 'all etcd members', 'deployed etcd'],
+  [{ NAMESPACE: 'Terminating' }, 'still being deleted'],
+  [{ CURRENT: 'production' }, 'HOST_CONTEXT'],
+])('no volume is reserved with %j', async (variables, reason, store = 'embedded SQLite') => {
+  expect(await run('Reserve', variables, store)).toEqual({
+    ok: false,
+    err: expect.stringContaining(reason),
+    changes: [],
+  })
+})
+
+const replaced = [
+  'replicas=0',
+  'patch pv new.data-shop-0',
+  '"Retain"',
+  'delete pvc/data-shop-0',
+  'replicas=1',
+]
+
+test.each<[string, Texts, boolean, string[]]>([
+  ['only checks a claim with the old volume', {}, true, []],
+  ['keeps the volume of a new claim', { BOUND: 'new' }, true, replaced],
+  ['fails if the claim gets a new volume again', { BOUND: 'new', REBOUND: 'newer' }, false, replaced],
+  ['ends an interrupted run', { STATE: '0,' }, true, ['replicas=0', 'replicas=1']],
+  ['does not start on half-restored data', { STATE: '0,true' }, false, []],
+  ['keeps the claim if no volume can replace it', { VOLUMES: 'old.web' }, false, []],
+])('the switch %s', async (_, variables, ...expected) => {
+  const { ok, changes } = await run('Switch', variables)
+  expect([ok, changes.filter((change) => !change.includes('old.'))]).toEqual(expected)
+})
+
+test('the restore refuses to replace the data on a reused volume', async () => {
+  expect(await run('Replace all data', {})).toEqual({
+    ok: false,
+    err: expect.stringContaining('newer than the backup'),
+    changes: [],
+  })
+  expect((await run('Replace all data', { BOUND: 'new' })).err).not.toContain('newer than the backup')
+})
