@@ -9,7 +9,8 @@ import { exitUnrehearsed, type RehearsalEntry, rehearseEntries, stopRequested } 
 import { scenariosOfDatabases } from './rehearsal/scenarios/database.ts'
 import { scenariosOfEtcd } from './rehearsal/scenarios/etcd.ts'
 import { firstRestore, scenariosOfEveryStore } from './rehearsal/scenarios/every-store.ts'
-import { lostNamespaceScenarios } from './rehearsal/scenarios/lost-namespace.ts'
+import { listLostNamespaceScenarios } from './rehearsal/scenarios/lost-namespace.ts'
+import { scheduledSqliteScenarios } from './rehearsal/scenarios/scheduled-sqlite.ts'
 import { scheduledScenarios } from './rehearsal/scenarios/scheduled.ts'
 import { stoppedEtcdRestore, stoppedSqliteRestores } from './rehearsal/scenarios/stopped-restore.ts'
 import { rehearse, type Scenario, type Settings } from './rehearsal/stage.ts'
@@ -84,7 +85,7 @@ const entriesOf = <Kind extends Store>(
 const etcdScenarios = [
   ...scenariosOfEveryStore,
   ...scenariosOfEtcd,
-  ...lostNamespaceScenarios,
+  ...listLostNamespaceScenarios('deployed-etcd'),
   stoppedEtcdRestore,
   ...scheduledScenarios.map((scenario) => ({ ...scenario, chart: options.chart })),
 ]
@@ -103,6 +104,13 @@ for (const folder of options.etcd ?? []) {
 }
 for (const dialect of [postgresql, mariadb])
   entries.push(...entriesOf(databaseOf(dialect), [...scenariosOfEveryStore, ...scenariosOfDatabases]))
-entries.push(...entriesOf(sqlite, [firstRestore, ...lostNamespaceScenarios, ...stoppedSqliteRestores]))
+entries.push(
+  ...entriesOf(sqlite, [
+    firstRestore,
+    ...listLostNamespaceScenarios('sqlite'),
+    ...scheduledSqliteScenarios,
+    ...stoppedSqliteRestores,
+  ]),
+)
 
 await rehearseEntries(settings.client, entries, options.only)

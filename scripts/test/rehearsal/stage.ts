@@ -42,8 +42,8 @@ export interface Stage<Kind extends Store = Store> {
   readonly printed: Procedures
   /** The chart version of the release. */
   readonly chart: string
-  /** Upgrades the release to the store's current values. */
-  readonly upgrade: () => Promise<void>
+  /** Upgrades the release, by default to the store's current values. */
+  readonly upgrade: (values?: object) => Promise<void>
 }
 
 export interface Scenario<Kind extends Store = Store> {
@@ -128,8 +128,8 @@ async function setStage<Kind extends Store>(
   cleanups.push(kubelet.stop)
 
   const chart = scenario.chart ?? charts[0]
-  async function upgrade(): Promise<void> {
-    await release.apply(store.values, chart)
+  async function upgrade(values = store.values): Promise<void> {
+    await release.apply(values, chart)
     await waitFor('the pods of the release', release.isRunning)
     judge.takeStarts()
   }

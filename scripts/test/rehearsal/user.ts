@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import { bucketKeys } from './stores/bucket.ts'
 import { account } from './stores/store.ts'
 import { lastLines, type Terminal } from './terminal.ts'
 
@@ -29,6 +30,8 @@ export async function followBlocks(
       .replace("SNAPSHOTS='oci://REGISTRY/REPOSITORY'", "SNAPSHOTS='s3://backups/shop'")
       .replace("ARCHIVE='FILE'", `ARCHIVE='${basename(name)}'`)
       .replace("HOST_CONTEXT='CONTEXT'", "HOST_CONTEXT='lab'")
+      .replace('YOUR_KEY_ID', bucketKeys.id)
+      .replace('YOUR_KEY', bucketKeys.key)
       .replace("DB_USER='USER'", `DB_USER='${account.user}'`)
       .replace("BACKUP='NAME'", `BACKUP='${name}'`)
       .replace("MEMBER='POD'", `MEMBER='${member}'`)

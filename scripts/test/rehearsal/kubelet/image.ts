@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { listImagePrograms } from '../../../../src/core/chart/facts/image-programs.ts'
 import { findProgram, outputOf } from '../programs.ts'
 import type { Mount } from './container.ts'
@@ -8,6 +9,9 @@ import type { Mount } from './container.ts'
 const hiddenBusyBox = '/.busybox'
 
 const readOnly = (source: string, target = source): Mount => ({ source, target, readOnly: true })
+
+export const locateStandIn = (name: string): string =>
+  fileURLToPath(new URL(`../vcluster/${name}`, import.meta.url))
 
 /**
  * Creates the files of an image, with only the programs that it is known to have. BusyBox stands in for those
@@ -30,6 +34,11 @@ export async function unpackImage(image: string, root: string, etcdFolder?: stri
   ]
   for (const name of programs) {
     if (applets.has(name)) symlinkSync(hiddenBusyBox, join(root, 'bin', name))
+    else if (name === 'kubectl')
+      mounts.push(
+        readOnly(locateStandIn('job-kubectl.sh'), '/bin/kubectl'),
+        readOnly(locateStandIn('control-plane.sh'), '/vcluster'),
+      )
     else if (etcdFolder && name.startsWith('etcd'))
       mounts.push(readOnly(join(etcdFolder, name), `/usr/local/bin/${name}`))
     else mounts.push(readOnly(findProgram(name), `/bin/${name}`))

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import type { Container, EnvVar, Pod, Volume } from 'kubernetes-types/core/v1.js'
+import type { Container, EnvVar, PersistentVolumeClaim, Pod, Volume } from 'kubernetes-types/core/v1.js'
 import type { LabClient } from '../../drills/simulator/client.ts'
 import type { Stored } from '../../drills/simulator/objects.ts'
 import type { Mount } from './container.ts'
@@ -41,11 +41,11 @@ async function volumeFolder(inputs: PodInputs, volume: Volume): Promise<string> 
   const { name, persistentVolumeClaim, secret, configMap } = volume
   if (persistentVolumeClaim) {
     const { claimName } = persistentVolumeClaim
-    const claim = await client.get(
+    const claim = await client.get<PersistentVolumeClaim>(
       `/api/v1/namespaces/${pod.metadata.namespace}/persistentvolumeclaims/${claimName}`,
     )
-    if (!claim) throw new Error(`persistentvolumeclaim "${claimName}" not found`)
-    return join(folder, 'claims', claim.metadata.uid)
+    if (!claim?.spec.volumeName) throw new Error(`persistentvolumeclaim "${claimName}" not found`)
+    return join(folder, 'disks', claim.spec.volumeName)
   }
 
   const own = join(folder, 'pods', pod.metadata.uid, 'volumes', name)
@@ -62,7 +62,7 @@ async function volumeFolder(inputs: PodInputs, volume: Volume): Promise<string> 
   return own
 }
 
-/** A claim is a folder named after its UID, so a recreated claim is empty. */
+/** A persistent volume is a folder with its name, so it can outlive its claim. */
 export async function mountsOf(inputs: PodInputs, container: Container): Promise<Mount[]> {
   const mounts: Mount[] = []
   for (const { name, mountPath, subPath = '', readOnly } of container.volumeMounts ?? []) {

@@ -19,6 +19,8 @@ export interface KubeletOptions {
 export interface Kubelet {
   /** The containers of these pods are killed, and restart only after their name is removed. */
   readonly heldDown: Set<string>
+  /** These cannot be pulled. */
+  readonly missingImages: Set<string>
   /** Failures of the kubelet itself, which make a result worthless. */
   readonly errors: readonly string[]
   readonly stop: () => Promise<void>
@@ -36,6 +38,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const path = `/api/v1/namespaces/${namespace}/pods`
   const workers = new Map<string, Worker>()
   const heldDown = new Set<string>()
+  const missingImages = new Set<string>()
   const errors: string[] = []
   const stopping = new AbortController()
   const note = (error: unknown) => errors.push(messageOf(error))
@@ -46,6 +49,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     const task = {
       ...options,
       pod,
+      missingImages,
       address: network.addressOf(name),
       signal: deletion.signal,
       isHeldDown: () => stopping.signal.aborted || heldDown.has(name),
@@ -83,6 +87,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
 
   return {
     heldDown,
+    missingImages,
     errors,
     async stop() {
       stopping.abort()

@@ -3,8 +3,9 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Container, Probe } from 'kubernetes-types/core/v1.js'
 import { kubernetesNow } from '../../drills/simulator/objects.ts'
+import { findSandbox } from '../kubectl/target.ts'
 import { messageOf } from '../programs.ts'
-import { containerFiles, type Sandbox, startInSandbox } from './container.ts'
+import { containerFiles, type Mount, type Sandbox, startInSandbox } from './container.ts'
 import { unpackImage } from './image.ts'
 import { environmentOf, expandVariables, mountsOf, type PodInputs } from './inputs.ts'
 import type { PodNetwork } from './network.ts'
@@ -17,12 +18,13 @@ export interface PodTask extends PodInputs {
   readonly signal: AbortSignal
   /** While true, the containers are killed and do not restart. */
   readonly isHeldDown: () => boolean
+  readonly missingImages: ReadonlySet<string>
 }
 
 const pause = (milliseconds: number, signal: AbortSignal) =>
   sleep(milliseconds, undefined, { signal }).catch(() => {})
 
-/** The control plane has no process. It becomes ready once `isReady` says so. */
+/** The control plane has no process. It becomes ready once `isReady` says so, and then allows `exec`. */
 export async function playPod(task: PodTask, isReady: () => Promise<boolean>): Promise<void> {
   const { client, pod, address, signal } = task
   const report = createReport(client, pod, address)
@@ -38,7 +40,16 @@ export async function playPod(task: PodTask, isReady: () => Promise<boolean>): P
     await pause(500, signal)
     if (signal.aborted) return
   }
-  for (const container of pod.spec.containers) await report.update(container, { started: true, ready: true })
+  for (const container of pod.spec.containers) {
+    const { name, image = '', volumeMounts = [] } = container
+    const sandbox = await createSandbox(task, {
+      name,
+      image,
+      volumeMounts: volumeMounts.filter(({ mountPath }) => mountPath === '/data'),
+    })
+    writeFileSync(containerFiles(task.folder, pod.metadata.uid, name).running, JSON.stringify(sandbox))
+    await report.update(container, { started: true, ready: true })
+  }
 }
 
 /** Runs the init containers in order, then the others, with the pod's restart policy. */
@@ -60,7 +71,15 @@ async function createSandbox(task: PodTask, container: Container): Promise<Sandb
   rmSync(root, { recursive: true, force: true })
   const image = await unpackImage(container.image ?? '', root, etcdFolder)
   writeFileSync(join(root, 'etc/hosts'), await network.hostsFile(pod.metadata.name))
+  if (container.image?.includes('/vcluster-cli:')) volumes.push(...(await findControlPlaneVolume(task)))
   return { root, mounts: [...image, ...volumes], env, directory: container.workingDir ?? '/', address }
+}
+
+/** For `vcluster/job-kubectl.sh`. Empty unless a control plane runs. */
+async function findControlPlaneVolume({ client, folder, pod: { metadata } }: PodTask): Promise<Mount[]> {
+  const call = { client, kubeletFolder: folder, namespace: metadata.namespace ?? '', container: 'syncer' }
+  const sandbox = await findSandbox(call, `service/${metadata.labels?.['release']}`).catch(() => undefined)
+  return sandbox?.mounts.filter(({ target }) => target === '/data') ?? []
 }
 
 /** Returns whether the container has completed. */
@@ -70,6 +89,10 @@ async function runContainer(task: PodTask, container: Container, report: PodRepo
   const { restartPolicy } = pod.spec
   for (let restartCount = 0; !signal.aborted; await pause(2000, signal)) {
     if (task.isHeldDown()) continue
+    if (task.missingImages.has(container.image ?? '')) {
+      await report.update(container, { state: { waiting: { reason: 'ImagePullBackOff' } } })
+      continue
+    }
     const sandbox = await createSandbox(task, container).catch(messageOf)
     if (typeof sandbox === 'string') {
       const waiting = { reason: 'CreateContainerConfigError', message: sandbox }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { Scenario, Stage } from '../stage.ts'
 import type { Store } from '../stores/store.ts'
 import { followBlocks } from '../user.ts'
-import { backUp, changeAndBackUp, expectIntact, restore, tryRestore } from './actions.ts'
+import { type Backup, backUp, changeAndBackUp, expectIntact, restore, tryRestore } from './actions.ts'
 import { addWorkloadVolume } from './workload-volume.ts'
 
 /** The same scenario in both shells, which treat traps differently. */
@@ -14,7 +14,7 @@ export const inBashAndZsh = <Kind extends Store>(
   (['bash', 'zsh'] as const).map((shell) => ({ id: `ctrl-c/${id}/${shell}`, shell, play }))
 
 /** Finished backups, their values, and the cache with which the rehearsal's own kubectl starts. */
-const expectedFile = /^\w+-\d{8}-\d{6}\.[\w.]+$|^tsx-/
+const expectedFile = /(?:^|-backups\/)\w+-\d{8}-\d{6}\.[\w.]+$|^values\.yaml$|^tsx-/
 
 /** No private key may be left, and no part of a backup. */
 export function expectNoLeftovers({ directory, release }: Stage, when: string): void {
@@ -57,7 +57,7 @@ async function interruptBackups(stage: Stage): Promise<void> {
   }
 }
 
-async function interruptRestores(stage: Stage): Promise<void> {
+export async function interruptRestores(stage: Stage, backup: Backup): Promise<void> {
   const { judge, release } = stage
   const volume = `pv/${release.namespace}`
   const read = (...args: string[]) => release.kubectl('get', ...args)
@@ -67,7 +67,6 @@ async function interruptRestores(stage: Stage): Promise<void> {
       '--selector=app=vcluster',
       '--output=jsonpath={.items[0].spec.replicas},{.items[0].metadata.annotations.vcluster-wizard/restoring}',
     )
-  const backup = await changeAndBackUp(stage, 'backup')
   let before = backup.state
   async function changeAndRestore(): Promise<void> {
     before = await judge.change('before the restore')
@@ -96,5 +95,7 @@ async function interruptRestores(stage: Stage): Promise<void> {
 
 export const ctrlCScenarios: readonly Scenario[] = [
   ...inBashAndZsh('backup', interruptBackups),
-  ...inBashAndZsh('restore', interruptRestores),
+  ...inBashAndZsh('restore', async (stage) =>
+    interruptRestores(stage, await changeAndBackUp(stage, 'backup')),
+  ),
 ]

@@ -89,7 +89,7 @@ async function restoreDamaged(stage: Stage, damage: (bytes: Buffer) => Buffer): 
   await restore(stage, good, 'after restoring the good backup')
 }
 
-async function expectRefused(stage: Stage, unusable: Backup): Promise<void> {
+export async function expectRefused(stage: Stage, unusable: Backup): Promise<void> {
   const { judge } = stage
   const current = await judge.change('current')
   const { failure } = await tryRestore(stage, unusable)

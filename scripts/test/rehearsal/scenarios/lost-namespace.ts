@@ -1,90 +1,155 @@
-import { statSync } from 'node:fs'
+import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { runbookCase } from '../../../../src/core/operate/runbook/runbook-case.fixture.ts'
-import { buildRunbook } from '../../../../src/core/operate/runbook/runbook.ts'
-import type { JsonObject } from '../../../../src/core/text/json.ts'
+import type { PersistentVolume } from 'kubernetes-types/core/v1.js'
+import type { BackupJob } from '../../../../src/core/chart/generators/backup-job.ts'
+import { readFileHeader } from '../../../../src/core/text/values/comments/file-header.ts'
+import type { State } from '../judge.ts'
 import { waitFor } from '../programs.ts'
 import { removeNamespace } from '../release.ts'
 import type { Scenario, Stage } from '../stage.ts'
+import { withBucket } from '../stores/bucket.ts'
 import { readLoadedCertificate } from '../stores/certificates.ts'
 import { followBlocks } from '../user.ts'
+import { installJob, readRunbook, runJob } from './backup-job.ts'
+import { inBashAndZsh } from './ctrl-c.ts'
+import { followSequence } from './sequence-reader.ts'
 import { addWorkloadClaim, addWorkloadVolume, waitForBoundClaim } from './workload-volume.ts'
 
 // From "Back up" to "The namespace is gone". Each name comes from the output of an earlier block.
 
-/** The command line prints no runbook, so its blocks come from the sources, as on the page. */
-async function readRunbook({ chart, release: { name, namespace }, store }: Stage) {
-  const patch = { release: { name, namespace }, overrides: store.values as JsonObject }
-  const { sections } = buildRunbook(await runbookCase(chart, patch))
-  function listBlocks(section: string): readonly string[] {
-    const blocks = sections.find(({ id }) => id === section)?.blocks
-    if (!blocks) throw new Error(`the runbook has no section ${section}`)
-    return blocks.flatMap((block) => (block.kind === 'command' ? block.text : []))
+interface Accident {
+  /** Without a job, the backup is a manual one. */
+  readonly job?: Partial<BackupJob>
+  /** Matches the claims whose volumes have Retain. */
+  readonly survivors: RegExp
+  readonly lacksCertificates?: true
+  /** As Argo CD or Flux would do before anyone notices. */
+  readonly isReinstalled?: true
+  /** The namespace and its claims stay. */
+  readonly isOnlyUninstalled?: true
+  readonly isInterrupted?: true
+}
+
+const listVolumes = async ({ settings, release }: Stage) =>
+  (await settings.client.list<PersistentVolume>('/api/v1/persistentvolumes')).filter(
+    ({ spec }) => spec.claimRef?.namespace === release.namespace,
+  )
+
+async function keepOnly(stage: Stage, survivors: RegExp): Promise<void> {
+  for (const { metadata, spec } of await listVolumes(stage)) {
+    const persistentVolumeReclaimPolicy = survivors.test(spec.claimRef?.name ?? '') ? 'Retain' : 'Delete'
+    await stage.settings.client.send('PATCH', `/api/v1/persistentvolumes/${metadata.name}`, {
+      spec: { persistentVolumeReclaimPolicy },
+    })
   }
-  return { backUp: listBlocks('back-up'), lost: listBlocks('lost-namespace'), restore: listBlocks('restore') }
 }
 
-async function follow({ terminal }: Stage, step: string, blocks: readonly string[], chosenBackup?: string) {
-  const { backup, failure } = await followBlocks(terminal, blocks, chosenBackup)
-  if (failure) throw new Error(`${step} failed with ${failure}`)
-  return backup
-}
-
-const fillIn = (blocks: readonly string[], variable: string, value: string): string[] =>
-  blocks.map((block) => block.replace(new RegExp(`${variable}='[A-Z]+'`), `${variable}='${value}'`))
-
-const listsVolumes = (block: string): boolean => block.startsWith('kubectl get pv')
-
-async function reuseVolume(stage: Stage, { lost, restore }: Awaited<ReturnType<typeof readRunbook>>) {
-  await addWorkloadClaim(stage)
-  await follow(stage, 'the list of volumes', lost.filter(listsVolumes))
-  const row = new RegExp(String.raw`^(\S+) .* Released +${stage.release.namespace}/orders`, 'm')
-  const volume = row.exec(stage.terminal.lastOutput())?.[1]
-  if (!volume) throw new Error('the list does not show the Released volume')
-  const blocks = restore.filter((block) => block.includes('/spec/claimRef/uid'))
-  await follow(stage, 'reusing the volume', fillIn(blocks, 'VOLUME', volume))
-  await waitForBoundClaim(stage)
-}
-
-async function recover(first: Stage, hasCertificates: boolean): Promise<void> {
-  const { settings, release, store, judge } = first
-  const runbook = await readRunbook(first)
-  const oldAuthority = readLoadedCertificate(release, 'ca.crt')
-  const state = await judge.change('backup')
-  const backup = await follow(first, 'the backup', runbook.backUp)
-  const file = /^Certificates: (.+)$/m.exec(first.terminal.lastOutput())?.[1]
-  if (!backup || !file) throw new Error('the backup did not print "Backup:" and "Certificates:"')
-  if (statSync(join(first.directory, file)).mode & 0o077) throw new Error(`others can read ${file}`)
-
+async function deleteNamespace(stage: Stage, survivors: RegExp): Promise<void> {
+  const { settings, release } = stage
+  await keepOnly(stage, survivors)
   await removeNamespace(settings.client, release.namespace)
   await release.kubectl('wait', `namespace/${release.namespace}`, '--for=delete', '--timeout=2m')
-  const stage = { ...first, terminal: await first.openTerminal() }
-  await release.kubectl('create', 'namespace', release.namespace)
-  await release.apply(store.values, stage.chart)
-
-  // The harder order for each: with the file, new certificates are in use; without it, only the blocks wait.
-  if (hasCertificates) await waitFor('the empty virtual cluster', release.isRunning)
-  const skipped = hasCertificates ? 'rollout status' : 'CERTIFICATES'
-  const steps = runbook.lost.filter((block) => !listsVolumes(block) && !block.includes(skipped))
-  await follow(stage, 'the preparation', fillIn(steps, 'CERTIFICATES', file))
-  await follow(stage, 'the restore', runbook.restore, backup)
-
-  const when = 'after the recovery'
-  await judge.expectData(when, state)
-  await judge.expectRunning(when)
-  judge.expectStarts(when, state, { name: 'empty', data: new Map() })
-  await reuseVolume(stage, runbook)
-  // By now, the garbage collector would have deleted a Secret that names its old owner.
-  await release.kubectl('get', `secret/${release.name}-certs`)
-  if (readLoadedCertificate(release, 'ca.crt').equals(oldAuthority) !== hasCertificates)
-    throw new Error(`${when}, the control plane has ${hasCertificates ? 'new' : 'the old'} certificates`)
+  await waitFor('the volumes to be released or erased', async () =>
+    (await listVolumes(stage)).every(
+      ({ spec, status }) => survivors.test(spec.claimRef?.name ?? '') && status.phase === 'Released',
+    ),
+  )
 }
 
-export const lostNamespaceScenarios = [true, false].map((hasCertificates): Scenario => ({
-  id: `lost-namespace/${hasCertificates ? 'with' : 'without'}-certificates`,
-  async play(stage) {
-    const { kubectl, namespace } = stage.release
-    await addWorkloadVolume(stage)
-    await recover(stage, hasCertificates).finally(() => kubectl('delete', `pv/${namespace}`, '--wait=false'))
-  },
-}))
+async function uninstall({ terminal, release }: Stage): Promise<void> {
+  await terminal.paste(`helm uninstall ${release.name} --namespace=${release.namespace}`)
+  await release.kubectl('wait', `secret/${release.name}-certs`, '--for=delete', '--timeout=1m')
+}
+
+/** Returns the name of the manual backup, and the file with the certificates. Keeps the saved values. */
+async function backUpByHand({ terminal, directory, release, chart }: Stage, blocks: readonly string[]) {
+  const { backup, failure } = await followBlocks(terminal, blocks)
+  if (failure) throw new Error(`the backup failed with ${failure}`)
+  const transcript = readFileSync(join(release.folder, 'transcript.txt'), 'utf8')
+  const [values = '', certificates = ''] = ['Values', 'Certificates'].map(
+    (label) => new RegExp(`^${label}: (.+)$`, 'm').exec(transcript)?.[1],
+  )
+  if (statSync(join(directory, certificates)).mode & 0o077) throw new Error(`others can read ${certificates}`)
+  const header = readFileHeader(readFileSync(join(directory, values), 'utf8'))
+  if (header?.namespace !== release.namespace || !header.version.startsWith(chart))
+    throw new Error(`${values} lacks the namespace or the version`)
+  copyFileSync(join(directory, values), join(directory, 'values.yaml'))
+  return { backup, certificates }
+}
+
+async function recover(first: Stage, accident: Accident): Promise<void> {
+  const { release, judge } = first
+  const { job, survivors, lacksCertificates = false, isReinstalled = false, isInterrupted = false } = accident
+  const runbook = job ? (await installJob(first, job)).runbook : await readRunbook(first)
+  const oldAuthority = readLoadedCertificate(release, 'ca.crt')
+  let saved = await judge.change('manual backup')
+  const { backup, certificates } = await backUpByHand(first, runbook.listCommands('back-up'))
+  if (job) {
+    saved = await judge.change('scheduled backup')
+    if (!(await runJob(first)).hasSucceeded) throw new Error('the scheduled backup failed')
+  }
+  const newest = await judge.change('newer than the backup')
+  const hasWorkload = survivors.test('orders')
+  if (hasWorkload) await addWorkloadVolume(first)
+
+  await (accident.isOnlyUninstalled ? uninstall(first) : deleteNamespace(first, survivors))
+  const oldVolumes = (await listVolumes(first)).map(({ metadata }) => metadata.name)
+  if (isReinstalled) {
+    if (!accident.isOnlyUninstalled) await release.kubectl('create', 'namespace', release.namespace)
+    await first.upgrade(runbook.values)
+  }
+  const stage = { ...first, terminal: await first.openTerminal() }
+  await followSequence(stage, runbook.listBlocks('lost-namespace'), {
+    backup: job ? undefined : backup,
+    certificates: lacksCertificates ? undefined : certificates,
+    oldVolumes,
+    isInstalled: isReinstalled,
+    isInterrupted,
+  })
+
+  const when = 'after the recovery'
+  const expected = survivors.test('data-') ? newest : saved
+  const empty: State = { name: 'empty', data: new Map() }
+  await judge.expectData(when, expected)
+  await judge.expectRunning(when)
+  judge.expectStarts(when, expected, ...(expected === saved || isReinstalled ? [empty] : []))
+  if (hasWorkload) await addWorkloadClaim(stage).then(() => waitForBoundClaim(stage))
+  for (const volume of oldVolumes) await release.kubectl('get', `pv/${volume}`)
+  // By now, the garbage collector would have deleted a Secret that names its old owner.
+  await release.kubectl('get', `secret/${release.name}-certs`)
+  if (readLoadedCertificate(release, 'ca.crt').equals(oldAuthority) === lacksCertificates)
+    throw new Error(`${when}, the control plane has ${lacksCertificates ? 'the old' : 'new'} certificates`)
+  if (job && !(await runJob(stage)).hasSucceeded) throw new Error(`${when}, the backup job fails`)
+}
+
+const nothing = /^$/
+
+const play = (stage: Stage, accident: Accident): Promise<void> =>
+  recover(stage, accident).finally(() => keepOnly(stage, nothing))
+
+export function listLostNamespaceScenarios(store: BackupJob['store']): readonly Scenario[] {
+  const job = { store }
+  const accidents: Readonly<Record<string, Accident>> = {
+    'with-certificates': { survivors: /orders/, isReinstalled: true },
+    'without-certificates': { survivors: /orders/, lacksCertificates: true },
+    'surviving-store': { job, survivors: /./ },
+    'surviving-backups': { job, survivors: /-backups$/ },
+    'new-claim': { survivors: /./, isReinstalled: true },
+    uninstalled: { survivors: /^data-/, isOnlyUninstalled: true, isReinstalled: true },
+  }
+  const interrupted: Accident = { job, survivors: /./, isReinstalled: true, isInterrupted: true }
+  return [
+    {
+      id: 'lost-namespace/from-s3',
+      play: (stage) =>
+        withBucket(stage.release.folder, (bucket) =>
+          play(stage, { job: { ...bucket.job, store }, survivors: nothing }),
+        ),
+    },
+    ...Object.entries(accidents).map(([id, accident]): Scenario => ({
+      id: `lost-namespace/${id}`,
+      play: (stage) => play(stage, accident),
+    })),
+    ...inBashAndZsh('sequence', (stage) => play(stage, interrupted)),
+  ]
+}

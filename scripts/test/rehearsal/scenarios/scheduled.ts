@@ -1,107 +1,14 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Job } from 'kubernetes-types/batch/v1.js'
-import {
-  type BackupJob,
-  buildBackupJobManifest,
-  defaultBackupJob,
-} from '../../../../src/core/chart/generators/backup-job.ts'
-import { runbookCase } from '../../../../src/core/operate/runbook/runbook-case.fixture.ts'
-import { buildRunbook } from '../../../../src/core/operate/runbook/runbook.ts'
-import { setUps } from '../../../../src/wizard/set-ups/index.ts'
-import type { JsonObject } from '../../../../src/core/text/json.ts'
-import type { State } from '../judge.ts'
-import { retry, waitFor } from '../programs.ts'
+import type { BackupJob } from '../../../../src/core/chart/generators/backup-job.ts'
+import { waitFor } from '../programs.ts'
 import type { Scenario, Stage } from '../stage.ts'
 import { type Bucket, bucketKeys, type BucketRules, withBucket } from '../stores/bucket.ts'
 import { type Etcd, memberName } from '../stores/etcd.ts'
 import { lastLines } from '../terminal.ts'
-import { followBlocks } from '../user.ts'
-import { expectIntact, expectRestored } from './actions.ts'
+import { expectIntact } from './actions.ts'
+import { installJob, type Run, runJob } from './backup-job.ts'
 import { inBashAndZsh, interruptEachCall } from './ctrl-c.ts'
-
-// The command line prints no runbook, so these scenarios take its blocks and those of Install from the
-// sources, as the page does.
-
-interface Run {
-  readonly hasSucceeded: boolean
-  /** The log of the container that stores the backup. */
-  readonly log: string
-}
-
-/** Runs one job of the CronJob under restricted Pod Security. Its schedule takes up to a minute. */
-async function runJob(
-  { release, settings, terminal }: Stage,
-  when: 'now' | 'on schedule' = 'now',
-): Promise<Run> {
-  const cronJob = `cronjob/${release.name}-backup`
-  const list = () => settings.client.list<Job>(`/apis/batch/v1/namespaces/${release.namespace}/jobs`)
-  const known = new Set((await list()).map(({ metadata }) => metadata.uid))
-  const started = async () => {
-    const job = (await list()).find(({ metadata }) => !known.has(metadata.uid))
-    if (!job) throw new Error('the CronJob started no job')
-    return job
-  }
-  const patch = (spec: object) => release.kubectl('patch', cronJob, `--patch=${JSON.stringify({ spec })}`)
-  const enforce = (level: string) =>
-    release.kubectl(
-      'label',
-      `namespace/${release.namespace}`,
-      '--overwrite',
-      `pod-security.kubernetes.io/enforce=${level}`,
-    )
-  await enforce('restricted')
-  if (when === 'now') await release.kubectl('create', 'job', `backup-${Date.now()}`, `--from=${cronJob}`)
-  else await patch({ schedule: '* * * * *', suspend: false })
-  const { metadata } = await retry(started, 90)
-  await patch({ suspend: true })
-  const end = await retry(async () => {
-    const { conditions = [] } = (await started()).status
-    const last = conditions.find(({ type }) => type === 'Complete' || type === 'Failed')
-    if (!last) throw new Error('the job does not end')
-    return last.type
-  }, 150)
-  await enforce('privileged')
-  const { output } = await terminal.paste(
-    `kubectl logs job/${metadata.name} --namespace ${release.namespace}`,
-  )
-  return { hasSucceeded: end === 'Complete', log: output }
-}
-
-/** Installs a job that keeps one backup. Returns the runbook's ways to list, download and restore. */
-async function installJob(stage: Stage<Etcd>, job: Partial<BackupJob>) {
-  const { release, store, terminal, judge } = stage
-  store.manifests = buildBackupJobManifest({ ...defaultBackupJob, keep: '1', schedule: '0 0 29 2 *', ...job })
-  await stage.upgrade()
-  const { name, namespace } = release
-  const input = await runbookCase(stage.chart, {
-    release: { name, namespace },
-    overrides: store.values as JsonObject,
-  })
-  const preparation = setUps
-    .flatMap(({ listHostChecks }) => listHostChecks?.(input.view.effectiveValues, input.config) ?? [])
-    .flatMap(({ help }) =>
-      help?.kind === 'preparation'
-        ? help.text.replace('YOUR_KEY_ID', bucketKeys.id).replace('YOUR_KEY', bucketKeys.key)
-        : [],
-    )
-  const { failure } = await followBlocks(terminal, preparation)
-  if (failure) throw new Error(`the preparation failed with ${failure}`)
-  const [list = '', ...blocks] = (
-    buildRunbook(input).sections.find(({ id }) => id === 'restore')?.blocks ?? []
-  ).flatMap((block) => (block.kind === 'command' ? block.text : []))
-  const stored = async (): Promise<readonly string[]> =>
-    (await terminal.paste(list)).output.match(/^\S+\.db$/gm) ?? []
-  async function restore(backup: string, state: State): Promise<void> {
-    await judge.change('later')
-    judge.takeStarts()
-    const outcome = await followBlocks(terminal, blocks, backup)
-    await expectRestored(stage, `after restoring the ${state.name} backup`, state, outcome)
-  }
-  const untilDownload = blocks.slice(0, blocks.findIndex((block) => block.includes('/download')) + 1)
-  const download = (backup: string) => followBlocks(terminal, [list, ...untilDownload], backup)
-  return { stored, download, restore }
-}
 
 /** Three backups, of which the second fails, and a restore from the third. */
 async function restoreThird(

@@ -12,8 +12,6 @@ import { currentCharts, type Data, isSameData, type Store, type StoreKind } from
 export interface Etcd extends Store {
   /** The number of members in `values`, and the number that a healthy store has. */
   size: number
-  /** The host manifests in `values`. */
-  manifests: string
 }
 
 interface Range {
@@ -87,7 +85,6 @@ function openEtcd(release: Release, network: PodNetwork): Etcd {
 
   const etcd: Etcd = {
     size: 3,
-    manifests: '',
     get values() {
       const deploy = { enabled: true, statefulSet: { highAvailability: { replicas: etcd.size } } }
       return {
@@ -95,7 +92,6 @@ function openEtcd(release: Release, network: PodNetwork): Etcd {
           backingStore: { etcd: { deploy } },
           statefulSet: { highAvailability: { replicas: 3 } },
         },
-        ...(etcd.manifests && { experimental: { deploy: { host: { manifestsTemplate: etcd.manifests } } } }),
       }
     },
     async write({ removed, written }) {

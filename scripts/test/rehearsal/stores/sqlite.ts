@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
+import { locateStandIn } from '../kubelet/image.ts'
 import type { Release } from '../release.ts'
 import { currentCharts, type Store, type StoreKind } from './store.ts'
 
@@ -21,16 +21,14 @@ export const sqlite: StoreKind<Sqlite> = {
 /** The CLI starts the control plane even after a failed restore. A block has this long to stop it again. */
 const startupMilliseconds = 5000
 
-const locateScript = (name: string) => fileURLToPath(new URL(`../vcluster/${name}`, import.meta.url))
-
 function openSqlite({ name, folder, kubectl }: Release): Sqlite {
   const [programs, kubeletFolder] = [join(folder, 'bin'), join(folder, 'kubelet')]
   mkdirSync(programs)
-  symlinkSync(locateScript('vcluster.sh'), join(programs, 'vcluster'))
+  symlinkSync(locateStandIn('vcluster.sh'), join(programs, 'vcluster'))
 
   async function locate(file: string): Promise<string> {
-    const uid = await kubectl('get', `pvc/data-${name}-0`, '--output=jsonpath={.metadata.uid}')
-    const volume = join(kubeletFolder, 'claims', uid)
+    const volumeName = await kubectl('get', `pvc/data-${name}-0`, '--output=jsonpath={.spec.volumeName}')
+    const volume = join(kubeletFolder, 'disks', volumeName)
     mkdirSync(volume, { recursive: true })
     return join(volume, file)
   }
@@ -49,7 +47,7 @@ function openSqlite({ name, folder, kubectl }: Release): Sqlite {
       PATH: programs,
       BUCKETS: join(folder, 'buckets'),
       KUBELET_FOLDER: kubeletFolder,
-      RESTORE_SCRIPT: locateScript('restore-pod.sh'),
+      RESTORE_SCRIPT: locateStandIn('restore-pod.sh'),
     },
     locate,
     read,

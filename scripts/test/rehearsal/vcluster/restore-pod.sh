@@ -3,7 +3,7 @@
 set -eu
 trap 'exit 0' TERM
 
-tar -xzf /options/snapshot -C /tmp -o
+tar -xzf "$1" -C /tmp -o
 head -n 100 /tmp/keys >/data/keys
 echo 'Restored 100 keys'
 # A scenario can hold one restore here.

@@ -5,7 +5,7 @@ set -eu
 
 verb=$1
 [ "$verb" != snapshot ] || { shift; verb="snapshot $1"; }
-name=$2 object=$BUCKETS/${3#s3://} namespace=default
+name=$2 address=$3 object=$BUCKETS/${3#s3://} namespace=default
 shift 3
 while [ $# -gt 0 ]; do
   case $1 in
@@ -21,16 +21,17 @@ kube() { kubectl --namespace="$namespace" "$@"; }
 kube get "statefulset/$name" >/dev/null
 
 create() {
-  claim=$(kube get "pvc/data-$name-0" --output='jsonpath={.metadata.uid}')
+  volume=$(kube get "pvc/data-$name-0" --output='jsonpath={.spec.volumeName}')
   work=$(mktemp -d)
   mkdir -p "${object%/*}" "$work/vcluster/mappings"
-  cp "$KUBELET_FOLDER/claims/$claim/keys" "$work"
+  cp "$KUBELET_FOLDER/disks/$volume/keys" "$work"
   tar -czf - -C "$work" keys vcluster >"$object"
   rm -r "$work"
 }
 
 restore() {
-  pod=vcluster-restore-$$
+  pod=vcluster-restore-$$ file=/options/snapshot
+  case $address in container://*) file=${address#container://} object=$RESTORE_SCRIPT ;; esac
   kube scale "statefulset/$name" --replicas=0
   kube create secret generic "$pod" --from-file="snapshot=$object" --from-file="run=$RESTORE_SCRIPT"
   uid=$(kube create --filename=- --output='jsonpath={.metadata.uid}' <<YAML
@@ -42,7 +43,7 @@ spec:
   containers:
     - name: snapshot
       image: busybox:1
-      command: [sh, /options/run]
+      command: [sh, /options/run, $file]
       volumeMounts: [{name: data, mountPath: /data}, {name: options, mountPath: /options}]
   volumes:
     - {name: data, persistentVolumeClaim: {claimName: data-$name-0}}

@@ -1,0 +1,75 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { busyboxRepositoryAndTag } from '../../../../src/core/chart/generators/backup-job.ts'
+import type { Scenario, Stage } from '../stage.ts'
+import type { Sqlite } from '../stores/sqlite.ts'
+import { type Backup, restore, tryRestore } from './actions.ts'
+import { installJob, runJob } from './backup-job.ts'
+import { inBashAndZsh, interruptRestores } from './ctrl-c.ts'
+import { expectRefused } from './every-store.ts'
+
+// The restore of SQLite from a file of the backup job.
+
+const mirror = 'mirror.example'
+
+/** Takes and downloads a scheduled backup, and plays on a stage whose restore is the one for that file. */
+const withDownload =
+  (play: (stage: Stage<Sqlite>, backup: Backup) => Promise<void>) => async (stage: Stage<Sqlite>) => {
+    const values = { controlPlane: { advanced: { defaultImageRegistry: mirror } } }
+    const { stored, download, afterDownload } = await installJob(stage, { store: 'sqlite' }, values)
+    const state = await stage.judge.change('scheduled')
+    if (!(await runJob(stage)).hasSucceeded) throw new Error('the backup failed')
+    const [name = ''] = await stored()
+    await download(name)
+    await stage.judge.change('later')
+    const file = join(stage.directory, name)
+    await play(
+      { ...stage, printed: { backup: [], restore: afterDownload } },
+      { name, file, bytes: readFileSync(file), state },
+    )
+    if (existsSync(await stage.store.locate('restore.tar.gz')))
+      throw new Error('the file is left on the volume')
+  }
+
+/** The block waits five minutes for its pod, which is longer than a scenario may take. */
+function removeImage(stage: Stage): Stage {
+  stage.kubelet.missingImages.add(`${mirror}/${busyboxRepositoryAndTag}`)
+  const blocks = stage.printed.restore.map((block) =>
+    block.replace('Ready --timeout=5m', 'Ready --timeout=9s'),
+  )
+  return { ...stage, printed: { backup: [], restore: blocks } }
+}
+
+async function restoreCutFile(stage: Stage, backup: Backup): Promise<void> {
+  writeFileSync(backup.file, backup.bytes.subarray(0, backup.bytes.length >> 1))
+  await expectRefused(stage, backup)
+  writeFileSync(backup.file, backup.bytes)
+  await restore(stage, backup)
+  await restore(stage, backup, 'after a second restore')
+}
+
+async function restoreWithoutImage(stage: Stage, backup: Backup): Promise<void> {
+  await expectRefused(removeImage(stage), backup)
+  stage.kubelet.missingImages.clear()
+  stage.judge.takeStarts()
+  await restore(stage, backup, 'after the image was mirrored')
+}
+
+/** The claim stays until its pod stops. The first attempt fails after it has created an empty one. */
+async function restoreLostClaim(stage: Stage, backup: Backup): Promise<void> {
+  const { name, kubectl } = stage.release
+  await kubectl('delete', `pvc/data-${name}-0`, '--wait=false')
+  await tryRestore(removeImage(stage), backup)
+  if ((await kubectl('get', `statefulset/${name}`, '--output=jsonpath={.spec.replicas}')) !== '0')
+    throw new Error('the control plane was started on an empty volume')
+  stage.kubelet.missingImages.clear()
+  await kubectl('delete', `pvc/data-${name}-0`)
+  await restore(stage, backup, 'after a lost claim')
+}
+
+export const scheduledSqliteScenarios: readonly Scenario<Sqlite>[] = [
+  { id: 'scheduled/cut-file', play: withDownload(restoreCutFile) },
+  { id: 'scheduled/missing-image', play: withDownload(restoreWithoutImage) },
+  { id: 'scheduled/lost-claim', play: withDownload(restoreLostClaim) },
+  ...inBashAndZsh('restore-file', withDownload(interruptRestores)),
+]
