@@ -12,7 +12,15 @@ type MarkedScalar = ClassifiedScalar<PositionedNode>
 
 /** Checks whether a marked scalar is no secret after all. */
 export function isFalseAlarm(scalar: MarkedScalar): boolean {
-  return isProse(scalar) || isHarmlessJsonNumber(scalar)
+  return isProse(scalar) || isHarmlessJsonNumber(scalar) || isMapWithOnlyPath(scalar)
+}
+
+/**
+ * In a template that is not valid YAML, `serviceAccountToken: {path: token}` is read as a scalar. Other maps
+ * stay hidden as a whole, because they may contain the secret.
+ */
+function isMapWithOnlyPath({ node, text, secretReason }: MarkedScalar): boolean {
+  return secretReason === 'name says secret' && isBareScalar(node) && /^\{ ?path: [\w./-]+ ?\}$/.test(text)
 }
 
 /** Matches a word that is typical of English sentences, such as `the` or `not`. */
