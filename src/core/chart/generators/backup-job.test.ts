@@ -140,6 +140,7 @@ test('no generated manifest has syntax that Flux or Terraform replaces', () => {
   const manifests = [
     buildBackupJobManifest(defaultBackupJob),
     buildBackupJobManifest(filled),
+    buildBackupJobManifest({ ...filled, store: 'sqlite' }),
     buildAlertRulesManifest({ labels: defaultAlertLabels, backupPeriod: 3600 }),
     buildEtcdSizeServiceMonitor(defaultAlertLabels),
     ...disruptionBudgetComponents.map(buildDisruptionBudgetManifest),

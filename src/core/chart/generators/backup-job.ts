@@ -55,6 +55,8 @@ export const backupSettingPatterns: Readonly<Record<BackupSettingName, RegExp>> 
   secret: /^(?:[a-z0-9](?:[-.a-z0-9]*[a-z0-9])?)?$/,
 }
 
+export const backupSettingNames = Object.keys(backupSettingPatterns) as BackupSettingName[]
+
 export const backupAppLabels: Readonly<Record<BackupJob['store'], string>> = {
   'deployed-etcd': 'vcluster-etcd-backup',
   sqlite: 'vcluster-sqlite-backup',
@@ -109,8 +111,8 @@ spec:
   serviceAccountName: {{ ${parts.controlPlane}.advanced.serviceAccount.name | default (print "vc-" .Release.Name) }}
   automountServiceAccountToken: false
   enableServiceLinks: false
-  nodeSelector: {{ toJson ${parts.statefulSet}.scheduling.nodeSelector }}
-  tolerations: {{ toJson ${parts.statefulSet}.scheduling.tolerations }}
+  nodeSelector: {{ toJson ${getSchedulingExpression(job.store)}.nodeSelector }}
+  tolerations: {{ toJson ${getSchedulingExpression(job.store)}.tolerations }}
   securityContext: {runAsNonRoot: true, ${userFields}seccompProfile: {type: RuntimeDefault}}
   initContainers:
   ${indentNextLines(2, parts.initContainers)}
@@ -178,8 +180,6 @@ interface StoreParts {
   readonly variables: string
   /** The template's expression for the section `controlPlane`. */
   readonly controlPlane: string
-  /** The template's expression for the section `statefulSet` of the pods that have the data. */
-  readonly statefulSet: string
   readonly initContainers: string
   readonly credentialsVolume: string
   readonly fileSuffix: string
@@ -190,7 +190,6 @@ const partsByStore: Readonly<Record<BackupJob['store'], StoreParts>> = {
     variables: `{{- $etcd := .Values.controlPlane.backingStore.etcd.deploy.statefulSet }}
 {{- $mirror := .Values.controlPlane.advanced.defaultImageRegistry }}`,
     controlPlane: '.Values.controlPlane',
-    statefulSet: '$etcd',
     initContainers: `${shellInstallerContainer}\n${formatEtcdSnapshotContainer()}`,
     credentialsVolume: `- name: pki
   secret:
@@ -205,7 +204,6 @@ const partsByStore: Readonly<Record<BackupJob['store'], StoreParts>> = {
     variables: `{{- $plane := .Values.controlPlane }}
 {{- $mirror := $plane.advanced.defaultImageRegistry }}`,
     controlPlane: '$plane',
-    statefulSet: '$plane.statefulSet',
     initContainers: sqliteSnapshotContainer,
     credentialsVolume: `- name: token
   projected:
@@ -214,6 +212,11 @@ const partsByStore: Readonly<Record<BackupJob['store'], StoreParts>> = {
     - configMap: {name: kube-root-ca.crt}`,
     fileSuffix: '.tar.gz',
   },
+}
+
+/** Returns the template's expression for the scheduling settings of the pods that have the data. */
+export function getSchedulingExpression(store: BackupJob['store']): string {
+  return store === 'sqlite' ? '$plane.statefulSet.scheduling' : '$etcd.scheduling'
 }
 
 /** The last container saves the snapshot on the backup volume or in S3, and deletes old backups. */

@@ -126,14 +126,14 @@ test('GKE gets scratch space for 2 copies of a full store, unless the user has c
 })
 
 test('the node affinity of etcd is added once and removed again, and one of the user stays', () => {
-  const on = setBackupAffinity(toVolume, { shouldFollowEtcd: true })
+  const on = setBackupAffinity(toVolume, { shouldFollowStore: true })
   expect(inPod(on, 'affinity')).toEqual({ nodeAffinity: expect.stringContaining('affinity.nodeAffinity') })
   expect([
-    setBackupAffinity(on, { shouldFollowEtcd: true }),
-    setBackupAffinity(on, { shouldFollowEtcd: false }),
+    setBackupAffinity(on, { shouldFollowStore: true }),
+    setBackupAffinity(on, { shouldFollowStore: false }),
   ]).toEqual([on, toVolume])
   for (const key of ['affinity', '"affinity"']) {
     const own = toVolume.replace('restartPolicy', `${key}: {}\n          restartPolicy`)
-    expect(setBackupAffinity(own, { shouldFollowEtcd: true })).toBe(own)
+    expect(setBackupAffinity(own, { shouldFollowStore: true })).toBe(own)
   }
 })

@@ -10,7 +10,12 @@ import {
   backupAppLabels,
   type BackupJob,
   type BackupSettingName,
+  backupSettingNames,
+  backupSettingPatterns,
+  buildBackupJobManifest,
   chooseS3Provider,
+  defaultBackupJob,
+  getSchedulingExpression,
   formatSecretEnvSources,
 } from './backup-job.ts'
 import { formatFlowValue } from '../../text/values/patch/format-value.ts'
@@ -43,11 +48,13 @@ const sizeCommentPattern = / # ?size: *(?<size>\d\S*)/
 
 const fixedUserId = 65532
 
-/** The line that gives the job the node affinity of etcd. */
-const etcdAffinityLine = 'affinity: {nodeAffinity: {{ toJson $etcd.scheduling.affinity.nodeAffinity }}}'
 const affinityKeyPattern = /\baffinity"?:/
-/** Matches the start of the line that gives the job the node selector of etcd. */
-const etcdNodeSelectorPattern = /^(?<indent> +)nodeSelector: \{\{ toJson \$etcd/m
+/** Matches the start of the line that gives the job the node selector of its store. */
+const storeNodeSelectorPattern = /^(?<indent> +)nodeSelector: \{\{ toJson \$(?:etcd|plane)/m
+
+// These are the end of the generated line `requests: {cpu: 50m, memory: 128Mi, ephemeral-storage: 400Mi}`.
+const usualRequest = '128Mi, ephemeral-storage: 400Mi}'
+const gkeRequest = '128Mi, ephemeral-storage: 4500Mi}'
 
 /**
  * Checks whether a manifest is our backup job. A job that cannot be parsed still counts, so that the form
@@ -189,29 +196,51 @@ export function adaptBackupUser(manifest: string, { isOpenShift }: Pick<BackupJo
  * Source: kelos-dev/kelos pull request 296.
  */
 export function adaptBackupScratchSpace(manifest: string, platform: Platform | null): string {
-  // These are the end of the generated line `requests: {cpu: 50m, memory: 128Mi, ephemeral-storage: 400Mi}`.
-  const usualRequest = '128Mi, ephemeral-storage: 400Mi}'
-  const gkeRequest = '128Mi, ephemeral-storage: 4500Mi}'
   if (platform === 'gke') return manifest.replace(usualRequest, gkeRequest)
   return manifest.replace(gkeRequest, usualRequest)
 }
 
 /**
- * Adds or removes the line that gives the job the node affinity of etcd. An affinity that the user wrote is
- * kept.
+ * Adds or removes the line that gives the job the node affinity of its store. An affinity that the user wrote
+ * is kept.
  */
 export function setBackupAffinity(
   manifest: string,
-  { shouldFollowEtcd }: { readonly shouldFollowEtcd: boolean },
+  { shouldFollowStore }: { readonly shouldFollowStore: boolean },
 ): string {
-  const otherLines = manifest.split('\n').filter((line) => line.trim() !== etcdAffinityLine)
-  const withoutEtcdAffinity = otherLines.join('\n')
-  const hasCustomAffinity = affinityKeyPattern.test(withoutEtcdAffinity)
-  if (!shouldFollowEtcd || hasCustomAffinity) return withoutEtcdAffinity
-  return withoutEtcdAffinity.replace(
-    etcdNodeSelectorPattern,
-    (nodeSelector, indent: string) => `${indent}${etcdAffinityLine}\n${nodeSelector}`,
+  const affinityLine = formatStoreAffinityLine(manifest)
+  const otherLines = manifest.split('\n').filter((line) => line.trim() !== affinityLine)
+  const withoutStoreAffinity = otherLines.join('\n')
+  const hasCustomAffinity = affinityKeyPattern.test(withoutStoreAffinity)
+  if (!shouldFollowStore || hasCustomAffinity) return withoutStoreAffinity
+  return withoutStoreAffinity.replace(
+    storeNodeSelectorPattern,
+    (nodeSelector, indent: string) => `${indent}${affinityLine}\n${nodeSelector}`,
   )
+}
+
+function formatStoreAffinityLine(manifest: string): string {
+  const scheduling = getSchedulingExpression(readBackupJob(manifest).store)
+  return `affinity: {nodeAffinity: {{ toJson ${scheduling}.affinity.nodeAffinity }}}`
+}
+
+/**
+ * Returns the job for a store. A job for the other store is regenerated with what the form can set. Other
+ * edits are dropped, because they may refer to containers or variables that the new job lacks.
+ */
+export function adaptBackupStore(manifest: string, store: BackupJob['store']): string {
+  const oldJob = readBackupJob(manifest)
+  if (oldJob.store === store) return manifest
+  // The text decides about the user ID, because a job that cannot be parsed reads as one for OpenShift.
+  const job = { ...oldJob, store, isOpenShift: !manifest.includes('runAsUser') }
+  for (const name of backupSettingNames) {
+    const isUsable = job[name] !== '' && backupSettingPatterns[name].test(job[name])
+    if (!isUsable) job[name] = defaultBackupJob[name]
+  }
+  const newManifest = setBackupAffinity(buildBackupJobManifest(job), {
+    shouldFollowStore: manifest.includes(formatStoreAffinityLine(manifest)),
+  })
+  return adaptBackupScratchSpace(newManifest, manifest.includes(gkeRequest) ? 'gke' : null)
 }
 
 function readVariable(manifest: string, setting: VariableSetting): string {

@@ -15,7 +15,7 @@ import {
   backupSettingPatterns,
   type BackupJob,
   buildBackupJobManifest,
-  type BackupSettingName,
+  backupSettingNames,
   defaultBackupJob,
 } from './backup-job.ts'
 import {
@@ -36,8 +36,6 @@ import { isEtcdSizeServiceMonitor, buildEtcdSizeServiceMonitor } from './size-mo
 //
 // The check reads the settings from the manifest, generates a manifest for these settings, and compares the
 // two. Some earlier manifests can no longer be generated, so they are recognised by their hash instead.
-
-const backupSettingNames = Object.keys(backupSettingPatterns) as BackupSettingName[]
 
 /** `backupPeriod` is the time between two scheduled backups, and 0 means that there are none. */
 const defaultAlertSettings: AlertSettings = { labels: defaultAlertLabels, backupPeriod: 0 }
@@ -66,10 +64,10 @@ const isUneditedCached = memoizePerObject((_cacheKey: object, manifest: string):
 function undoAutomaticChanges(manifest: string): string {
   // Flux may have replaced the variables of the job's script with empty strings.
   const withScriptVariables = undoFluxSubstitutionInS3Script(manifest)
-  // The wizard may have given the job the node affinity of etcd.
-  const withoutEtcdAffinity = setBackupAffinity(withScriptVariables, { shouldFollowEtcd: false })
+  // The wizard may have given the job the node affinity of its store.
+  const withoutStoreAffinity = setBackupAffinity(withScriptVariables, { shouldFollowStore: false })
   // On GKE, the wizard requests more scratch space. Adapting the job to any other platform undoes that.
-  return adaptBackupScratchSpace(withoutEtcdAffinity, 'other')
+  return adaptBackupScratchSpace(withoutStoreAffinity, 'other')
 }
 
 function isUneditedBackupJob(manifest: string): boolean {

@@ -76,12 +76,15 @@ export function buildBackupTrialCommands({ name, namespace }: Pick<Release, 'nam
 
 /** Lists the step that tries the backup after the installation, if the values have a backup job. */
 export const listBackupJobSteps: ListFromValues<PostInstallStep> = (values, { release }) => {
-  if (!readBackupJobSettings(values)) return []
+  const job = readBackupJobSettings(values)
+  if (!job) return []
+  const successNote = t`It worked if you see “condition met”. Let your monitoring alert on failed Jobs in this namespace.`
+  const timingNote = t`Wait until all pods run: the backup fails until the control plane has synced an object.`
   return [
     {
       id: 'backup-trial',
       title: t`Try the backup`,
-      note: t`It worked if you see “condition met”. Let your monitoring alert on failed Jobs in this namespace.`,
+      note: job.store === 'sqlite' ? `${timingNote} ${successNote}` : successNote,
       commands: buildBackupTrialCommands(release).map(({ text }) => text),
       runsInVirtualCluster: false,
     },

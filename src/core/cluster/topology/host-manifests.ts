@@ -20,7 +20,7 @@ import { readEmbeddedManifest, splitManifestTexts } from '../../text/values/mani
 import { matchesLabelSelector } from './scheduling/selector.ts'
 
 // "Host manifests" are the YAML texts in `experimental.deploy.host`, which the chart creates in the host
-// cluster. The wizard puts disruption budgets there, and a CronJob that backs up deployed etcd. This file
+// cluster. The wizard puts disruption budgets there, and a CronJob that backs up the store. This file
 // reads such objects back from the values.
 
 /** Matches an action of a Go template, such as `{{ .Release.Name }}`. */
@@ -92,8 +92,14 @@ function doesSelectApp(selector: JsonObject, appLabel: string): boolean {
 
 // The rest of this file is about the backup job.
 
-const defaultEtcdVolumeBytes = 5 * bytesPerGibibyte
+const defaultDataVolumeBytes = 5 * bytesPerGibibyte
 const fileSystemOverheadFactor = 1.05
+/** To restore SQLite, its volume must hold the backup, the old database, the new one and its log. */
+const copiesInSqliteRestore = 4
+/** SQLite has no quota, so we assume the default quota of etcd. */
+const maxSqliteBytes = 2 * bytesPerGibibyte
+
+const dataClaimPathsByStore = { 'deployed-etcd': valuePaths.etcdVolumeClaim, sqlite: valuePaths.volumeClaim }
 
 /** Returns the settings of the backup job, or null if the host manifests have none. */
 export function readBackupJobSettings(values: JsonObject): BackupJob | null {
@@ -112,21 +118,24 @@ export function readLiteralBackupSetting(values: JsonObject, setting: BackupSett
   return comesFromTemplateOrOtherObject ? null : readBackupJob(manifest)[setting]
 }
 
-/** Computes a volume size, such as `17Gi`, that is enough for all backups even if etcd is full. */
+/** Computes a volume size, such as `17Gi`, for all backups of the largest store that we expect. */
 export function computeBackupVolumeSize(values: JsonObject): string {
   // A job with a trial restore was written by version 1.1.0 of the wizard, which always asked for this size.
   if (listHostManifestTexts(values).some(isBackupJobWithTrialRestore)) return '10Gi'
-  const etcdVolumeSize = getAtPath(values, [...valuePaths.etcdVolumeClaim, 'size'])
-  const etcdVolumeBytes = quantityToNumber(etcdVolumeSize) ?? defaultEtcdVolumeBytes
-  const maxBytesPerBackup = Math.min(readEtcdQuotaBytes(values), etcdVolumeBytes)
+  const job = readBackupJobSettings(values) ?? defaultBackupJob
+  const dataVolumeSize = getAtPath(values, [...dataClaimPathsByStore[job.store], 'size'])
+  const dataVolumeBytes = quantityToNumber(dataVolumeSize) ?? defaultDataVolumeBytes
+  const maxBytesPerBackup =
+    job.store === 'sqlite'
+      ? Math.min(maxSqliteBytes, dataVolumeBytes / copiesInSqliteRestore)
+      : Math.min(readEtcdQuotaBytes(values), dataVolumeBytes)
   // The next backup is written before the oldest one is deleted.
-  const backupCount = countKeptBackups(values) + 1
+  const backupCount = countKeptBackups(job) + 1
   const neededBytes = maxBytesPerBackup * backupCount * fileSystemOverheadFactor
   return `${Math.ceil(neededBytes / bytesPerGibibyte)}Gi`
 }
 
-function countKeptBackups(values: JsonObject): number {
-  const { keep: writtenCount } = readBackupJobSettings(values) ?? defaultBackupJob
+function countKeptBackups({ keep: writtenCount }: BackupJob): number {
   const isValidCount = backupSettingPatterns.keep.test(writtenCount)
   return Number(isValidCount ? writtenCount : defaultBackupJob.keep)
 }
@@ -142,8 +151,8 @@ export function listBackupVolumeClaims(values: JsonObject, releaseName: string):
     accessModes: ['ReadWriteOnce'],
     resources: { requests: { storage: job.size || computeBackupVolumeSize(values) } },
   }
-  // The claim gets the storage class of etcd, because that one is known to exist.
-  const storageClassName = read.string(values, [...valuePaths.etcdVolumeClaim, 'storageClass'])
+  // The claim gets the storage class of the store, because that one is known to exist.
+  const storageClassName = read.string(values, [...dataClaimPathsByStore[job.store], 'storageClass'])
   const claim = {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',

@@ -168,7 +168,7 @@ const requiredInputs: readonly UserInput[] = [
   },
   {
     title: () => t`Bucket URL`,
-    help: () => t`Where the backups of etcd are stored`,
+    help: () => t`Where the backups are stored`,
     todoCommentText: 'the S3 bucket for backups, as BUCKET in the CronJob',
     isPlaceholderInSetting: true,
     findMissingPaths: listMissingBackupBucketPaths,

@@ -6,6 +6,7 @@ import {
   listPossibleNodeProvisioners,
   getPoolLabel,
   poolLabels,
+  readBackupJobSettings,
   setBackupAffinity,
   updateManifests,
   type Platform,
@@ -42,7 +43,8 @@ export const nodeSelectionSetUp: SetUp = {
   question: whichNodesQuestion,
   updateAfterChange: (before, after) => {
     const values = applyAnswerToEtcdAndCoreDns(before, after)
-    return updateEtcdAndBackupAffinity(values, before.config.overrides, after.config.release.name)
+    const oldValues = before.config.overrides
+    return updateBackupAffinity(updateEtcdAffinity(values, oldValues, after.config.release.name), oldValues)
   },
   adaptToPlatform: (values, oldPlatform, newPlatform) =>
     translateNodeLabels(values, { oldPlatform, newPlatform }),
@@ -100,34 +102,41 @@ function hasPoolName({ config }: FormState): boolean {
   return poolNameLens.read(selector) !== undefined
 }
 
-/** The backup job of etcd is one of the host manifests. */
+/** The backup job is one of the host manifests. */
 const hostManifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
-/**
- * Updates the two affinities that depend on whether etcd avoids spot nodes: that of etcd itself, and that of
- * its backup job. Both are checked again whenever one of them may have changed.
- */
-function updateEtcdAndBackupAffinity(
+const etcdAffinityPath = `${schedulingPathByComponent.etcd}.affinity`
+const controlPlaneAffinityPath = `${schedulingPathByComponent.controlPlane}.affinity`
+
+function hasAffinityOrManifestChanged(
+  affinityPath: string,
   values: JsonObject,
   oldValues: JsonObject,
-  releaseName: string,
-): JsonObject {
-  const etcdAffinityPath = `${schedulingPathByComponent.etcd}.affinity`
-  const isUnchanged = (path: string): boolean =>
-    isSameJson(getDottedValue(oldValues, path), getDottedValue(values, path))
-  if (isUnchanged(etcdAffinityPath) && isUnchanged(hostManifestsPath)) return values
-
-  const etcdAvoidsSpot = doesAffinityAvoidSpotNodes(getDottedValue(values, etcdAffinityPath))
-  // The chart keeps the etcd pods on different nodes, but only while the values set no affinity. So an
-  // affinity that avoids spot nodes needs its own rule to keep the pods apart: an "anti-affinity".
-  const valuesWithAntiAffinity = updateDottedValue(values, etcdAffinityPath, (affinity) =>
-    etcdAvoidsSpot ? withEtcdAntiAffinity(affinity, releaseName) : affinity,
+): boolean {
+  return [affinityPath, hostManifestsPath].some(
+    (path) => !isSameJson(getDottedValue(oldValues, path), getDottedValue(values, path)),
   )
-  // The backup job avoids spot nodes whenever etcd does.
-  return updateDottedValue(valuesWithAntiAffinity, hostManifestsPath, (manifestsText) =>
-    updateManifests(manifestsText, isBackupJob, (job) =>
-      setBackupAffinity(job, { shouldFollowEtcd: etcdAvoidsSpot }),
-    ),
+}
+
+/**
+ * The chart keeps the etcd pods on different nodes, but only while the values set no affinity. So an affinity
+ * that avoids spot nodes needs its own rule to keep the pods apart: an "anti-affinity".
+ */
+function updateEtcdAffinity(values: JsonObject, oldValues: JsonObject, releaseName: string): JsonObject {
+  if (!hasAffinityOrManifestChanged(etcdAffinityPath, values, oldValues)) return values
+  return updateDottedValue(values, etcdAffinityPath, (affinity) =>
+    doesAffinityAvoidSpotNodes(affinity) ? withEtcdAntiAffinity(affinity, releaseName) : affinity,
+  )
+}
+
+/** The backup job avoids spot nodes whenever the pods with the data do. */
+function updateBackupAffinity(values: JsonObject, oldValues: JsonObject): JsonObject {
+  const affinityPath =
+    readBackupJobSettings(values)?.store === 'sqlite' ? controlPlaneAffinityPath : etcdAffinityPath
+  if (!hasAffinityOrManifestChanged(affinityPath, values, oldValues)) return values
+  const shouldFollowStore = doesAffinityAvoidSpotNodes(getDottedValue(values, affinityPath))
+  return updateDottedValue(values, hostManifestsPath, (manifestsText) =>
+    updateManifests(manifestsText, isBackupJob, (job) => setBackupAffinity(job, { shouldFollowStore })),
   )
 }
 

@@ -25,7 +25,7 @@ import { customSpotLabelLens, withSpotNodesExcluded } from './spot-nodes.ts'
 
 // The entry "Nodes" in the form's Scheduling step. It asks whether the control plane, etcd and CoreDNS run on
 // any node, on no spot nodes, or in a node pool, and shows the follow-up fields for that answer.
-// The backup job of etcd needs no settings of its own, because it takes over those of etcd.
+// The backup job needs no settings of its own, because it takes over those of its store.
 
 export const whichNodesQuestion: QuestionEntry = {
   questionId: 'which-nodes',

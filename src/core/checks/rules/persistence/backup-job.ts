@@ -4,7 +4,7 @@ import {
   backupSettingPatterns,
   buildBackupJobManifest,
   defaultBackupJob,
-  type BackupSettingName,
+  backupSettingNames,
 } from '../../../chart/generators/backup-job.ts'
 import {
   readBackupJobSettings,
@@ -31,10 +31,11 @@ import {
   findCustomSnapshotImage,
   adaptBackupScratchSpace,
 } from '../../../chart/generators/backup-settings.ts'
+import { checkExecPermission, checkJobFitsStore } from './backup-job-store.ts'
 import { hasOptionalFluxVariables, mayFluxSubstituteJob } from './flux-substitution.ts'
 
-// The wizard can add a CronJob that backs up etcd to the host manifests. This rule checks that such a job
-// will work. It also finds the known faults of jobs that older versions of the wizard wrote.
+// The wizard can add a CronJob that backs up the store to the host manifests. This rule checks that such a
+// job will work. It also finds the known faults of jobs that older versions of the wizard wrote.
 
 /** The backup job in the user's values. */
 interface ConfiguredJob {
@@ -49,7 +50,7 @@ export const backupJobBrokenRule: Rule = {
   id: 'backup-job-broken',
   severity: 'error',
   title: 'Scheduled backups will fail',
-  why: 'The CronJob among the host manifests needs deployed etcd, a schedule, a number of backups to keep, and a place for them. It can call only the programs in the image of etcd.',
+  why: 'The CronJob among the host manifests needs the store that it was written for, a schedule, a number of backups to keep, and a place for them. For etcd, it can call only the programs in the image of etcd. For SQLite, it runs a command in the control plane.',
   docs: ['https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/'],
   check: checkBackupJob,
   examples: {
@@ -65,8 +66,15 @@ export const backupJobBrokenRule: Rule = {
           editManifest: (manifest) => revertToFaultyS3Script(manifest).replaceAll(/\$\{[^}]*\}/g, ''),
         },
       ),
+      backupJobExample({ store: 'sqlite' }),
+      { chart: '0.23', ...backupJobExample({ store: 'sqlite' }, { hasDeployedEtcd: false }) },
     ],
-    good: [backupJobExample({ keep: '1' }), backupJobExample({ storage: 's3', bucket: 's3://backups' }), {}],
+    good: [
+      backupJobExample({ keep: '1' }),
+      backupJobExample({ storage: 's3', bucket: 's3://backups' }),
+      {},
+      { chart: '0.24', ...backupJobExample({ store: 'sqlite' }, { hasDeployedEtcd: false }) },
+    ],
   },
 }
 
@@ -74,18 +82,13 @@ function checkBackupJob(context: RuleContext): readonly RawFinding[] {
   const { values } = context
   const settings = readBackupJobSettings(values)
   if (!settings) return []
-  const hasDeployedEtcd =
-    read.isTrue(values, valuePaths.deployedEtcdEnabled) ||
-    read.isTrue(values, valuePaths.migrateFromDeployedEtcd)
-  if (!hasDeployedEtcd) {
-    const message = t`The CronJob backs up deployed etcd, but this virtual cluster has another store.`
-    return [{ paths: [manifestsPath], severity: 'warning', message }]
-  }
   const job = { settings, manifest: listHostManifestTexts(values).find(isBackupJob) ?? '' }
+  const storeFindings = checkJobFitsStore(context, settings.store)
+  if (storeFindings.length > 0) return storeFindings
   return [
     ...checkBucket(values),
     ...checkFluxSubstitution(context, job),
-    ...checkJobVersion(context, job),
+    ...(settings.store === 'sqlite' ? checkExecPermission(context) : checkJobVersion(context, job)),
     ...checkSchedule(values),
     ...checkKeepCount(values),
   ]
@@ -222,9 +225,8 @@ function buildReplaceJobFix({ values, cluster }: RuleContext, job: ConfiguredJob
 }
 
 function canReadJobSettings(values: JsonObject): boolean {
-  const settingNames = Object.keys(backupSettingPatterns) as BackupSettingName[]
   // The size of the backup volume is optional, because it can be computed.
-  const requiredNames = settingNames.filter((name) => name !== 'size')
+  const requiredNames = backupSettingNames.filter((name) => name !== 'size')
   return requiredNames.every((name) => readLiteralBackupSetting(values, name) !== null)
 }
 

@@ -1,9 +1,11 @@
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
+import { busyboxRepositoryAndTag } from '../../../chart/generators/backup-job.ts'
 import type { Manifest } from '../../../chart/render/chart.ts'
 import type { StatedClusterFacts } from '../../../config.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { readBackupJobSettings } from '../host-manifests.ts'
 import { resolveTenantKubernetesVersion } from '../kubernetes-version.ts'
 import { valuePaths } from '../paths.ts'
 import { getDnsLocation, readAsWorkload } from '../workloads.ts'
@@ -79,6 +81,8 @@ export function listMirroredImages(installation: RenderedInstallation): readonly
     .filter((image) => image.startsWith(registryPrefix))
     .map((image) => image.slice(registryPrefix.length))
   const imagesWithoutRegistry = new Set([...renderedImages, ...listImagesAddedAtRunTime(installation)])
+  // The pod that restores a scheduled backup uses BusyBox, even if the job does not.
+  if (readBackupJobSettings(values)) imagesWithoutRegistry.add(busyboxRepositoryAndTag)
   return [...imagesWithoutRegistry].map((image) => {
     const repository = image.replace(tagOrDigestPattern, '')
     return { from: `${findPublicRegistry(repository, catalog)}/${image}`, to: `${registryPrefix}${image}` }
