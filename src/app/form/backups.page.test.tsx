@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { screen, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import {
   defaultConfig,
@@ -15,7 +15,8 @@ import { openPage } from '../page.fixture.tsx'
 const open = (config: Partial<Config> = {}, at = 'persistence') =>
   openPage({ at, config: { ...defaultConfig, ...config } })
 const written = (): JsonObject => getWizardState().view.minimalOverrides
-const answer = (name: string): HTMLElement => screen.getByRole('radio', { name })
+const answer = (name: string, question = 'Scheduled snapshots'): HTMLInputElement =>
+  within(screen.getByRole('radiogroup', { name: question })).getByRole('radio', { name })
 const faults = (): readonly string[] =>
   getWizardState()
     .view.findings.filter(({ rule, isValueToFill }) => rule.startsWith('snapshots-') && !isValueToFill)
@@ -65,11 +66,11 @@ test('writes the older section before 0.32', async () => {
 })
 
 test.each<[Partial<Config>, RegExp]>([
-  [{ cluster: { ...defaultConfig.cluster, licence: 'free' } }, /paid licence. The vCluster CLI/],
+  [{ cluster: { ...defaultConfig.cluster, licence: 'free' } }, /^The vCluster CLI/],
   [{ chart: '0.22' }, /0.26 or later. Take a snapshot of the volume/],
 ])('says what works instead, and leads to the runbook: %j', async (config, advice) => {
   const { user } = await open(config)
-  expect(screen.queryByRole('radio', { name: 'S3' })).toBeNull()
+  expect(screen.queryByRole('radiogroup', { name: 'Scheduled snapshots' })).toBeNull()
   screen.getByText(advice)
   await user.click(screen.getByRole('button', { name: 'Show in the runbook' }))
   const chapter = await screen.findByRole('heading', { name: 'Back up' })
@@ -79,10 +80,21 @@ test.each<[Partial<Config>, RegExp]>([
 test('the missing bucket of etcd backups is counted on Persistence', async () => {
   const { user } = await open({ overrides: { controlPlane: deployedEtcd } })
   screen.getByText('Take one with etcdctl, for example before an upgrade.')
-  await user.click(answer('S3'))
+  await user.click(answer('S3', 'Scheduled backups'))
   expect(getWizardState().view.valuesToFill.map(({ path }) => findFirstFormLocation(path)?.stepId)).toEqual([
     'persistence',
   ])
+})
+
+test('a backup job that cannot work can only be turned off, and the control says why', async () => {
+  const manifestsTemplate = buildBackupJobManifest({ ...defaultBackupJob, store: 'sqlite' })
+  const { user } = await open({
+    chart: '0.23',
+    overrides: { experimental: { deploy: { host: { manifestsTemplate } } } },
+  })
+  await user.click(answer('Off', 'Scheduled backups'))
+  await screen.findByText(/needs vCluster 0.24 or later/)
+  expect([written(), answer('S3', 'Scheduled backups').disabled]).toEqual([{}, true])
 })
 
 test('a field says that it cannot change a schedule from a template', async () => {

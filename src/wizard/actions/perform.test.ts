@@ -174,7 +174,7 @@ test.each([false, undefined])(
   },
 )
 
-test('the backup job waits while there is no etcd, also with edits that are no answers', () => {
+test('the backup job follows the store, also with edits that are no answers', () => {
   const job = clicked(firstVisit(), 'etcd-backups: volume')
   const withEtcd = (config: Config, isOn: boolean) =>
     acted(config, {
@@ -182,7 +182,7 @@ test('the backup job waits while there is no etcd, also with edits that are no a
       patch: { edits: [buildSetOrUnsetEdit('controlPlane.backingStore.etcd.deploy.enabled', isOn)] },
     })
   const without = withEtcd(job, false)
-  expect(JSON.stringify(without.overrides)).not.toContain('CronJob')
+  expect(JSON.stringify(without.overrides)).toContain('vcluster-sqlite-backup')
   expect(withEtcd(without, true)).toMatchObject({ overrides: job.overrides, aside: job.aside })
 })
 

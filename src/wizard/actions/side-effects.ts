@@ -3,6 +3,10 @@ import {
   findClusterComponentsInView,
   readClusterDataVolumes,
   diffValues,
+  isBackupJob,
+  isUneditedManifest,
+  listHostManifestTexts,
+  readBackupJobSettings,
   type Path,
   deriveTopology,
 } from '../../core/index.ts'
@@ -57,6 +61,7 @@ export function describeSideEffects(event: AnswerEvent): string {
     describeNewBackingStore(event),
     ...describeReplicasAndVolumes(event),
     describeDisabledFeatures(event),
+    describeReplacedBackupJob(event),
     describeOverwrittenFields(event),
   ]
   return joinClauses(clauses.filter((clause) => clause !== null))
@@ -144,7 +149,7 @@ function describeVolumes({ config, view }: FormState): string | null {
     : t`${count} volumes of ${formatQuantityWithSpace(size)}`
 }
 
-/** Names the features that the answer has turned off, such as etcd backups after a switch to SQLite. */
+/** Names the features that the answer has turned off, such as backups after a switch to embedded etcd. */
 function describeDisabledFeatures({ questionId, stateBefore, stateAfter }: AnswerEvent): string | null {
   const titles: string[] = []
   for (const feature of listDependentFeatures()) {
@@ -168,6 +173,15 @@ function listDependentFeatures(): readonly QuestionEntry[] {
     if (question && precondition) features.push(question)
   }
   return features
+}
+
+/** The job for a new store has the settings of the form, but not the user's other edits. */
+function describeReplacedBackupJob({ stateBefore, stateAfter }: AnswerEvent): string | null {
+  const oldValues = stateBefore.config.overrides
+  const newJob = readBackupJobSettings(stateAfter.config.overrides)
+  if (!newJob || newJob.store === readBackupJobSettings(oldValues)?.store) return null
+  const wasUnedited = listHostManifestTexts(oldValues).filter(isBackupJob).every(isUneditedManifest)
+  return wasUnedited ? null : t`your edited backup job was replaced`
 }
 
 /** Names the fields on other steps in which the answer has changed a value that the user had entered. */

@@ -8,7 +8,7 @@ import { listSavedAnswers, withSavedAnswers } from './saved-answers.ts'
 import { type ActionEnvironment, buildFormState } from './question-input.ts'
 
 // Keeps set-ups consistent with the rest of the config after a change. A set-up is a feature that takes
-// several settings, such as etcd backups. It may require something (etcd), and it may need settings elsewhere
+// several settings, such as backups. It may require something (a store), and it may need settings elsewhere
 // (a rule in a network policy).
 
 /**
@@ -37,20 +37,27 @@ function rebuildStateIfChanged(state: FormState, config: Config, environment: Ac
 
 /**
  * Removes the settings of a set-up when its precondition stops being met, and restores them when it is met
- * again. For example, the etcd backup job is removed together with etcd, and returns with it.
+ * again. For example, the backup job is removed together with SQLite's volume, and returns with it.
  */
 function followPrecondition(setUp: SetUp, oldState: FormState, newState: FormState): Config {
-  const isMet = setUp.precondition?.(newState.config, newState.view)
-  const wasMet = setUp.precondition?.(oldState.config, oldState.view)
-  if (isMet === wasMet) return newState.config
-  return isMet ? resumeSetUp(setUp, newState.config) : suspendSetUp(setUp, newState.config)
+  if (!setUp.precondition) return newState.config
+  const { config, view } = newState
+  const metBy = setUp.precondition(config, view)
+  const hasChanged = metBy !== setUp.precondition(oldState.config, oldState.view)
+  // Drafts up to 1.6.0 have a suspended job even with SQLite, so a change between two stores resumes it too.
+  if (metBy !== null) return hasChanged ? resumeSetUp(setUp, config) : config
+
+  // A starting point first answers "Backing store", which may already have suspended or resumed the set-up.
+  const oldSuspendedValues = readSuspendedValues(setUp, oldState.config)
+  if (!isSameJson(oldSuspendedValues, readSuspendedValues(setUp, config))) return suspendSetUp(setUp, config)
+  return hasChanged ? suspendSetUp(setUp, clearSuspendedValues(setUp, config)) : config
 }
 
 /** Removes the settings of a set-up from the overrides, and stores them for `resumeSetUp`. */
 function suspendSetUp(setUp: SetUp, config: Config): Config {
   const remainingOverrides = withoutOwnedValues(config.overrides, setUp)
   const removedValues = extractRemovedValues(config.overrides, remainingOverrides)
-  if (isSameJson(removedValues, {})) return clearSuspendedValues(setUp, config)
+  if (isSameJson(removedValues, {})) return config
   const suspendedConfig = applyPatch(config, { overrides: remainingOverrides })
   return storeSuspendedValues(setUp, suspendedConfig, removedValues)
 }

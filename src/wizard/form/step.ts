@@ -227,8 +227,8 @@ export interface QuestionEntry {
   readonly applyAnswer: (input: FormState, value: string) => readonly Edit[]
   readonly when?: ConfigCondition
   /**
-   * Explains why other settings make the question unavailable; null if they do not. If the question is shown
-   * as a switch, the switch then stays visible, but is disabled.
+   * Explains why other settings make the question unavailable; null if they do not. Its control then stays
+   * visible, but is disabled. Of several buttons, `off` stays enabled, so that the user can turn it off.
    */
   readonly explainUnavailable?: (config: Config, view: DerivedView) => string | null
   readonly summary?: SummaryOptions

@@ -1,5 +1,12 @@
-import type { JsonArray, JsonObject, InstallContributions, Platform } from '../../core/index.ts'
-import type { QuestionEntry, FormState, ConfigCondition, MultiSettingTextInput } from '../form/step.ts'
+import type {
+  Config,
+  DerivedView,
+  JsonArray,
+  JsonObject,
+  InstallContributions,
+  Platform,
+} from '../../core/index.ts'
+import type { QuestionEntry, FormState, MultiSettingTextInput } from '../form/step.ts'
 
 // A set-up is a feature that takes several settings. For example, the audit log takes API server flags, a
 // volume and a manifest. Each set-up declares which parts of the values it owns, so that the wizard can add,
@@ -40,10 +47,11 @@ export interface SetUp extends OwnedValues, InstallContributions {
   /** Text inputs whose values are written to several settings, such as the proxy URL. */
   readonly textInputs?: readonly MultiSettingTextInput[]
   /**
-   * For example, the backup job requires etcd pods. When the precondition stops holding, the set-up's
-   * settings are removed from the values and saved in the config. They are restored when it holds again.
+   * Returns what meets the set-up's precondition, such as the store that the backup job can save. When that
+   * becomes null, the set-up's settings are removed from the values and saved in the config. They are
+   * restored when it changes again.
    */
-  readonly precondition?: ConfigCondition
+  readonly precondition?: (config: Config, view: DerivedView) => string | null
   /**
    * Updates the set-up after a change from `before` to `after`, and returns the complete new overrides. For
    * example, the proxy adds etcd to `NO_PROXY` when etcd is turned on. Runs on every keystroke in a field, so

@@ -131,7 +131,7 @@ function AnswerControl({
   const options = status.offeredAnswers.map(({ value, title }) => ({
     value,
     label: title,
-    disabled: impossibleAnswers.has(value),
+    disabled: impossibleAnswers.has(value) || (status.disabledReason !== null && value !== 'off'),
   }))
   switch (kind) {
     case 'switch':

@@ -58,7 +58,8 @@ describe('alerts', () => {
         const config = clicked(full, `chart: ${chart}`, `store: ${store}`)
         expect(findingsOf(config)).toEqual(findingsOf(clicked(config, 'alerts: off')))
         const named = JSON.stringify(objectOf(config, 'PrometheusRule')).match(/(?<=Section )\w+/g)
-        expect(named).toHaveLength(store === 'sqlite' ? 5 : 10)
+        const countWithSqlite = chart < '0.24' ? 5 : 6
+        expect(named).toHaveLength(store === 'sqlite' ? countWithSqlite : 10)
         expect(getAtPath(objectOf(config, 'ServiceMonitor'), ['metadata', 'labels', 'prometheus'])).toBe(
           store === 'sqlite' ? undefined : 'k8s',
         )

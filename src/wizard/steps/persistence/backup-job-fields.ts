@@ -15,7 +15,7 @@ import { t } from '../../../i18n/index.ts'
 import { withDottedValue } from '../../form/conditions.ts'
 import type { FieldEntry, Lens } from '../../form/step.ts'
 
-// The form fields for the job that backs up etcd. The chart has no settings for this job. The job is one of
+// The form fields for the backup job. The chart has no settings for this job. The job is one of
 // the host manifests, so each field reads and writes its setting in the text of that manifest.
 
 /** The path of the host manifests in the values. They are one text with several YAML documents. */
@@ -81,9 +81,9 @@ export const s3Fields = [
     setting: 'bucket',
     title: 'Bucket URL',
     help: 'Backups go into a subfolder named after the namespace.',
-    example: 's3://my-bucket/etcd',
+    example: 's3://my-bucket/backups',
     findValidationError: (text) =>
-      isValidSetting('bucket', text) ? null : t`Enter a URL such as s3://my-bucket/etcd.`,
+      isValidSetting('bucket', text) ? null : t`Enter a URL such as s3://my-bucket/backups.`,
   }),
   defineJobField({
     setting: 'endpoint',

@@ -29,7 +29,7 @@ import type {
 } from '../../form/step.ts'
 import { buildSetOrUnsetEdits } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
-import { etcdBackupRows } from './etcd-backups.ts'
+import { etcdBackupRows, resolveBackupTarget } from './etcd-backups.ts'
 import {
   areSnapshotsScheduled,
   buildSnapshotSettingsRow,
@@ -38,8 +38,8 @@ import {
 } from './snapshot-fields.ts'
 
 // The group "Backups" of the Persistence step. This file declares the question for the snapshots that
-// vCluster Platform takes on a schedule. Snapshots do not support deployed etcd, which has a backup job
-// instead (`etcd-backups.ts`).
+// vCluster Platform takes on a schedule. The backup job for deployed etcd and SQLite needs no licence
+// (`etcd-backups.ts`).
 //
 // A `SnapshotSection` is the part of the values that has the snapshot settings. There are two sections,
 // because chart 0.32 moved the settings from `external.platform.autoSnapshot` to `snapshots.auto`. Each
@@ -95,10 +95,9 @@ export const lacksBackups: ConfigCondition = (config, view) => {
 /** Says how to take a manual backup. If no backup can be scheduled, the text starts with the reason. */
 export function getManualBackupAdvice(config: Config, view: DerivedView): string {
   const method = getBackupMethod(config, view)
-  // Deployed etcd on a host cluster can have a scheduled backup job, so there is no obstacle to mention.
-  const isDeployedEtcdOnHost = method === 'etcdctl' && !resolveDeploymentMode(config)
-  if (isDeployedEtcdOnHost) return t`Take one with etcdctl, for example before an upgrade.`
-  const obstacle = explainSnapshotObstacle(config, view)
+  const canScheduleJob = resolveBackupTarget(config, view).store !== null
+  if (canScheduleJob && method === 'etcdctl') return t`Take one with etcdctl, for example before an upgrade.`
+  const obstacle = canScheduleJob ? null : explainSnapshotObstacle(config, view)
   const advice = adviceByMethod[method]()
   return obstacle ? `${obstacle} ${advice}` : advice
 }

@@ -2,7 +2,7 @@ import { readBackupJobSettings } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { FormState } from '../../form/step.ts'
 
-// Describes the scheduled etcd backup in a few words for the summary.
+// Describes the scheduled backup in a few words for the summary.
 
 /** Matches a cron expression for a full hour of every day, such as `0 3 * * *`. */
 const dailyCronPattern = /^0 (?<hour>1?\d|2[0-3]) \* \* \*$/

@@ -16,7 +16,6 @@ import {
   faultsOf,
   firstVisit,
   inputOf,
-  resultOf,
   shownEntries,
   typed,
   viewOf,
@@ -109,17 +108,14 @@ describe('scheduled backups of deployed etcd', () => {
     expect(viewOf(toS3).valuesToFill).toEqual([])
   })
 
-  test('go with deployed etcd, and return with it', () => {
-    const sqlite = clicked(toS3, 'store: sqlite')
-    expect(JSON.stringify(sqlite.overrides)).not.toContain('CronJob')
-    expect(resultOf(clicked(sqlite, 'store: deployed-etcd'))).toEqual(resultOf(toS3))
+  test('keep their schedule on another storage', () => {
     expect(at(jobOf(clicked(toS3, 'etcd-backups: volume')), 'spec.schedule')).toBe('0 */6 * * *')
   })
 
   test('return with deployed etcd in All settings too', () => {
     const enabled = 'controlPlane.backingStore.etcd.deploy.enabled'
     const off = typed(toS3, enabled, false)
-    expect(readBackupJobSettings(off.overrides)).toBeNull()
+    expect(readBackupJobSettings(off.overrides)?.store).toBe('sqlite')
     expect(typed(off, enabled, true).overrides).toEqual(toS3.overrides)
   })
 

@@ -1,5 +1,10 @@
 import {
+  adaptBackupStore,
   type BackupJob,
+  backupSettingNames,
+  type BackupTarget,
+  type DerivedView,
+  findBackupTarget,
   listBackupJobChecks,
   buildBackupJobManifest,
   readBackupJobSettings,
@@ -18,8 +23,8 @@ import {
   type Platform,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
-import type { ConfigCondition, FormRow, QuestionEntry } from '../../form/step.ts'
+import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
+import type { ConfigCondition, FormRow, FormState, QuestionEntry } from '../../form/step.ts'
 import { diffOverridesToEdits } from '../../form/switch.ts'
 import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { OwnedValues, SetUp } from '../../set-ups/set-up.ts'
@@ -34,8 +39,9 @@ import {
 } from './backup-job-fields.ts'
 import { describeBackupJob } from './describe-backup-job.ts'
 
-// The set-up for scheduled backups of deployed etcd, and its rows in the form. The chart has no setting for
-// such backups. So the wizard adds a backup job to the host manifests, which are one text at `manifestsPath`.
+// The set-up for scheduled backups of deployed etcd and SQLite, and its rows in the form. The chart has no
+// setting for such backups. So the wizard adds a backup job to the host manifests, which are one text at
+// `manifestsPath`.
 
 /**
  * Selects the backup job among the host manifests, so that the wizard can replace or remove the job without
@@ -51,7 +57,13 @@ const backupJobOwnedValues: OwnedValues = {
   },
 }
 
+export function resolveBackupTarget(config: Config, view: DerivedView): BackupTarget {
+  if (resolveDeploymentMode(config)) return { store: null, obstacle: t`The backup job needs a host cluster.` }
+  return findBackupTarget(view.effectiveValues, config.chart)
+}
+
 const storageQuestion: QuestionEntry = {
+  // Drafts store this ID, so it stays although the job also saves SQLite.
   questionId: 'etcd-backups',
   summary: {
     isAlwaysListed: true,
@@ -62,9 +74,8 @@ const storageQuestion: QuestionEntry = {
   },
   paths: [manifestsPath],
   title: 'Scheduled backups',
-  help: 'Saves etcd, but not the volumes of workloads.',
-  // The job needs a host cluster, so Standalone and Docker do not get this question.
-  when: (config, view) => hasEtcdPods(config, view) && !resolveDeploymentMode(config),
+  help: 'Saves the backing store, but not the volumes of workloads.',
+  explainUnavailable: (config, view) => resolveBackupTarget(config, view).obstacle,
   answers: () => [
     { value: 'off', title: t`Off` },
     { value: 'volume', title: t`Volume` },
@@ -73,8 +84,10 @@ const storageQuestion: QuestionEntry = {
   read: ({ view }) => readBackupJobSettings(view.effectiveValues)?.storage ?? 'off',
   applyAnswer: (state, answer) => {
     const valuesWithoutJob = withoutOwnedValues(state.config.overrides, backupJobOwnedValues)
-    if (answer !== 'volume' && answer !== 's3') return diffOverridesToEdits(state, valuesWithoutJob)
-    const newManifest = buildJobForStorage(state.config, answer)
+    const { store } = resolveBackupTarget(state.config, state.view)
+    if (!store || (answer !== 'volume' && answer !== 's3'))
+      return diffOverridesToEdits(state, valuesWithoutJob)
+    const newManifest = buildJobForStorage(state.config, store, answer)
     return diffOverridesToEdits(state, withManifests(valuesWithoutJob, manifestsPath, newManifest))
   },
 }
@@ -83,11 +96,22 @@ const storageQuestion: QuestionEntry = {
  * Builds the manifest of a new job. The new job keeps the schedule and the number of backups of the current
  * job. A setting that is empty or cannot be read gets its default.
  */
-function buildJobForStorage({ overrides, cluster }: Config, storage: BackupJob['storage']): string {
+function buildJobForStorage(
+  { overrides, cluster }: Config,
+  store: BackupJob['store'],
+  storage: BackupJob['storage'],
+): string {
   const schedule = readLiteralBackupSetting(overrides, 'schedule') || defaultBackupJob.schedule
   const keep = readLiteralBackupSetting(overrides, 'keep') || defaultBackupJob.keep
   const isOpenShift = cluster.platform === 'openshift'
-  const manifest = buildBackupJobManifest({ ...defaultBackupJob, storage, schedule, keep, isOpenShift })
+  const manifest = buildBackupJobManifest({
+    ...defaultBackupJob,
+    store,
+    storage,
+    schedule,
+    keep,
+    isOpenShift,
+  })
   return adaptBackupScratchSpace(manifest, cluster.platform)
 }
 
@@ -100,10 +124,7 @@ export const etcdBackupRows: readonly FormRow[] = [
   {
     title: 'Scheduled backups',
     entries: [storageQuestion],
-    note: (config, view) =>
-      backsUpToVolume(config, view)
-        ? t`If the namespace or the host cluster is lost, so are the backups.`
-        : null,
+    note: describeCostAndRisk,
   },
   {
     title: 'Backup settings',
@@ -118,24 +139,48 @@ export const etcdBackupRows: readonly FormRow[] = [
   },
 ]
 
-function adaptJobToPlatform(values: JsonObject, platform: Platform | null): JsonObject {
+function describeCostAndRisk(config: Config, view: DerivedView): string | null {
+  const sentences: string[] = []
+  if (resolveBackupTarget(config, view).store === 'sqlite') {
+    // Measured with vCluster 0.37.0-rc.1.
+    sentences.push(
+      t`During a backup, the control plane needs extra memory: about 310 MiB for 100 MB of data.`,
+    )
+  }
+  if (backsUpToVolume(config, view)) {
+    sentences.push(t`If the namespace or the host cluster is lost, so are the backups.`)
+  }
+  return sentences.join(' ') || null
+}
+
+function updateJob(values: JsonObject, change: (manifest: string) => string): JsonObject {
   const manifestsText = getDottedValue(values, manifestsPath)
-  const adaptedText = updateManifests(manifestsText, isBackupJob, (manifest) => {
-    const manifestWithUser = adaptBackupUser(manifest, { isOpenShift: platform === 'openshift' })
-    return adaptBackupScratchSpace(manifestWithUser, platform)
-  })
+  const adaptedText = updateManifests(manifestsText, isBackupJob, change)
   return adaptedText === manifestsText ? values : withDottedValue(values, manifestsPath, adaptedText)
 }
 
+function adaptJobToPlatform(values: JsonObject, platform: Platform | null): JsonObject {
+  return updateJob(values, (manifest) => {
+    const manifestWithUser = adaptBackupUser(manifest, { isOpenShift: platform === 'openshift' })
+    return adaptBackupScratchSpace(manifestWithUser, platform)
+  })
+}
+
+/** Only a change of the store replaces the job. A file whose job never fitted gets a finding instead. */
+function adaptJobToNewStore(before: FormState, { config, view }: FormState): JsonObject {
+  const { store } = resolveBackupTarget(config, view)
+  if (!store || store === resolveBackupTarget(before.config, before.view).store) return config.overrides
+  return updateJob(config.overrides, (manifest) => adaptBackupStore(manifest, store))
+}
+
 /**
- * Repeats in `targetManifest` a change that the user has made to another job. Only the schedule and the
- * number of backups are copied.
+ * Repeats in `targetManifest` the changes that the form has made to another job.
  *
  * For example, the user switches from Volume to S3, and the wizard saves the Volume job. The user changes the
  * schedule of the S3 job, and then switches back. The saved Volume job is the target, and gets the new
  * schedule.
  */
-function copyScheduleAndKeepCountChanges(
+function copyJobChanges(
   targetManifest: string,
   otherManifestBeforeChange: string,
   otherManifestAfterChange: string,
@@ -143,9 +188,11 @@ function copyScheduleAndKeepCountChanges(
   const settingsBefore = readBackupJobSettings(wrapInValues(otherManifestBeforeChange))
   const settingsAfter = readBackupJobSettings(wrapInValues(otherManifestAfterChange))
   if (!settingsAfter) return targetManifest
-  let manifest = targetManifest
-  for (const setting of ['schedule', 'keep'] as const) {
-    const hasChanged = settingsAfter[setting] !== settingsBefore?.[setting]
+  // A job that was saved with its store must not undo a later answer to this question.
+  if (settingsAfter.storage !== settingsBefore?.storage) return otherManifestAfterChange
+  let manifest = adaptBackupStore(targetManifest, settingsAfter.store)
+  for (const setting of backupSettingNames) {
+    const hasChanged = settingsAfter[setting] !== settingsBefore[setting]
     if (hasChanged) manifest = setBackupSetting(manifest, setting, settingsAfter[setting])
   }
   return manifest
@@ -154,9 +201,10 @@ function copyScheduleAndKeepCountChanges(
 export const etcdBackupsSetUp: SetUp = {
   question: storageQuestion,
   ...backupJobOwnedValues,
-  precondition: hasEtcdPods,
+  precondition: (config, view) => resolveBackupTarget(config, view).store,
+  updateAfterChange: adaptJobToNewStore,
   adaptToPlatform: (values, _, newPlatform) => adaptJobToPlatform(values, newPlatform),
-  mergeManifestChange: copyScheduleAndKeepCountChanges,
+  mergeManifestChange: copyJobChanges,
   listHostChecks: listBackupJobChecks,
   listPostInstallSteps: listBackupJobSteps,
 }
