@@ -36,15 +36,13 @@ function explainSqliteJobObstacle(values: JsonObject, topology: Topology, chartM
   if (read.isTrue(values, ['privateNodes', 'enabled'])) {
     return t`The backup job for SQLite needs pods/exec, which the Role lacks with private nodes.`
   }
-  // A restore stops the pod, and writes to its volume from another one.
-  return hasLastingDataVolume(values, topology)
+  // `vcluster restore` reads a file only from a volume claim (pkg/snapshot/pod/pod.go@v0.37.0-rc.1).
+  return hasDataClaim(values, topology)
     ? null
     : t`A backup of SQLite cannot be restored without a persistent volume.`
 }
 
-function hasLastingDataVolume(values: JsonObject, { dataVolumeKind }: Topology): boolean {
+function hasDataClaim(values: JsonObject, { dataVolumeKind }: Topology): boolean {
   if (dataVolumeKind !== 'volume') return dataVolumeKind === 'claim'
-  return read
-    .objectList(values, valuePaths.dataVolume)
-    .some((volume) => !('emptyDir' in volume || 'ephemeral' in volume))
+  return read.objectList(values, valuePaths.dataVolume).some((volume) => 'persistentVolumeClaim' in volume)
 }
