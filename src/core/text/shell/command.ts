@@ -174,12 +174,14 @@ function describeCall(commandName: string, parts: readonly CommandPart[]): Omit<
     innerProgram === undefined
       ? classifyChangeScope(program, args)
       : classifyChangeScope(innerProgram, innerArgs)
+  // With `--local`, kubectl reads a file and sends no request.
+  const isLocal = program === 'kubectl' && parts.filter(isOption).some(([name]) => name === '--local')
   return {
     program,
     args,
     readFiles: listFiles(parts, 'reads'),
     writtenFiles: listFiles(parts, 'writes'),
-    changeScope,
+    changeScope: isLocal ? 'nothing' : changeScope,
   }
 }
 

@@ -7,6 +7,7 @@ test('the excerpt has each change in full, wherever it stands, and no check', ()
   const name = `statefulset/${'a'.repeat(60)}`
   const script = buildFailFastSubshell(
     buildShellCommand('kubectl get', 'pods'),
+    buildShellCommand('kubectl patch', ['--local']),
     buildExitTrap(buildShellCommand('kubectl delete', 'pod/helper')),
     buildShellCommand('chmod', '600', 'snapshot'),
     buildLoopOverWords(
