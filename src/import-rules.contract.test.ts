@@ -472,6 +472,7 @@ const entryPoints = new Set([
   'core/operate/runbook/markdown.ts',
   'core/operate/plan/plan.ts',
   'core/operate/runbook/runbook.ts',
+  'core/text/shell/excerpt.ts',
   'diagnosis/index.ts',
   'core/chart/origins/index.ts',
   'repositories/index.ts',
@@ -608,7 +609,10 @@ test('code outside the core imports only its entry points', () => {
 const exceptions: Readonly<Record<string, { may: readonly string[] | 'all'; why: string }>> = {
   shell: { may: 'all', why: 'the shell lays out all features' },
   output: { may: ['language', 'export'], why: 'the values pane has an editor, and manifests can be saved' },
-  settings: { may: ['form'], why: 'a setting is edited with the same controls as in its step' },
+  settings: {
+    may: ['form', 'runbook'],
+    why: 'a setting is edited with the same controls as in its step, and the search finds chapters',
+  },
   changes: {
     may: ['compare', 'export', 'import', 'output'],
     why: 'an upgrade is compared with the running release, and its files can be saved or opened as a new cluster',

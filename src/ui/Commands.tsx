@@ -10,6 +10,8 @@ import { Prose } from './Prose.tsx'
 /** Commands to run together. */
 export interface CommandBlockProps {
   readonly text: string
+  /** The name by which instructions refer to the commands. */
+  readonly title?: string | undefined
   /** Describes the expected output. */
   readonly note?: string | undefined
   /** Says that the commands need another shell. */
@@ -61,11 +63,15 @@ function renderNote(note: string | undefined): React.ReactNode {
 }
 
 /** Commands with a copy button and the expected output. */
-export const CommandBlock = ({ text, note, shellNote }: CommandBlockProps): React.JSX.Element => (
+export const CommandBlock = ({ title, text, note, shellNote }: CommandBlockProps): React.JSX.Element => (
   <div className={styles['command']}>
+    {title && <p className={styles['title']}>{title}</p>}
     {renderCode(text)}
     <div className={styles['copy']}>
-      <CopyButton getText={() => text} contentName={copyButtonAriaLabels.command(getFirstLine(text))} />
+      <CopyButton
+        getText={() => text}
+        contentName={copyButtonAriaLabels.command(title ?? getFirstLine(text))}
+      />
     </div>
     {renderNote(shellNote)}
     {renderNote(note)}
@@ -73,7 +79,9 @@ export const CommandBlock = ({ text, note, shellNote }: CommandBlockProps): Reac
 )
 
 /** Commands that are folded under a name, so that they do not push the other steps out of view. */
-interface FoldedScriptProps extends CommandBlockProps {
+type FoldedScriptProps = CommandBlockProps & ScriptFold
+
+export interface ScriptFold {
   /** Says what the script does. */
   readonly title: string
   /** The commands of the script that change something. They stay visible while the script is folded. */
@@ -81,7 +89,12 @@ interface FoldedScriptProps extends CommandBlockProps {
 }
 
 /** A folded script. Its copy button always copies the whole script. */
-const FoldedScript = ({ title, text, mutatingCommands, note }: FoldedScriptProps): React.JSX.Element => (
+export const FoldedScript = ({
+  title,
+  text,
+  mutatingCommands,
+  note,
+}: FoldedScriptProps): React.JSX.Element => (
   <div className={`${styles['command']} ${styles['script']}`}>
     <details>
       <summary>

@@ -1,10 +1,4 @@
-import {
-  isRecoveryStep,
-  listMutatingCommands,
-  type PlanStep,
-  type RunbookBlock,
-  type RunbookCommandBlock,
-} from '../../core/operate/plan/plan.ts'
+import { isRecoveryStep, type PlanStep } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { type CommandStep, CommandSteps } from '../../ui/Commands.tsx'
@@ -14,11 +8,10 @@ import { downloadChangedUserFiles, downloadUserFilePatches } from './upgrade-fil
 import styles from './UpgradePane.module.css'
 import { describeRequiredShell } from '../../core/operate/runbook/markdown.ts'
 import { useExportOptions } from '../base/export/export-options.ts'
+import { foldIfLong, nameScriptsAfterIntros } from '../base/export/fold-scripts.ts'
 
 // Displays the steps of an upgrade plan. Each step consists of blocks, such as texts and commands, which are
 // converted here to the parts that `CommandSteps` renders.
-//
-// A long command, a "script", is folded: the user sees only its title and the lines that change something.
 
 type StepParts = CommandStep['parts']
 
@@ -125,65 +118,18 @@ function findShortNote({ blocks }: PlanStep): string | undefined {
   return note !== undefined && note.length <= maxShortNoteLength ? note : undefined
 }
 
-/**
- * Converts the blocks of a step to parts.
- *
- * A script without a title takes the sentence that introduces it as its title. For example, the text block
- * `Back up etcd:` is left out, and the script after it gets the title `Back up etcd`.
- */
 function listStepParts(
   step: PlanStep,
   { isNoteBesideTitle }: { readonly isNoteBesideTitle: boolean },
 ): StepParts {
-  return step.blocks.flatMap((block, index): StepParts => {
+  return nameScriptsAfterIntros(step.blocks).flatMap((block): StepParts => {
     if (block.kind === 'warning') return [{ warning: block.text }]
     if (block.kind === 'table') return [block]
     // In a step that edits the values, the list names the settings. The user edits them in the form, so the
     // list is left out.
     if (block.kind === 'list') return editsValues(step) ? [] : block.items
-    if (block.kind === 'text') {
-      const nextBlock = step.blocks[index + 1]
-      const isUsedAsScriptTitle = findTitleFromIntro(block, nextBlock) !== undefined
-      return isUsedAsScriptTitle ? [] : [block.text]
-    }
-    const previousBlock = step.blocks[index - 1]
-    const scriptTitle = block.title ?? findTitleFromIntro(previousBlock, block) ?? step.title
-    return [toCommandPart(block, scriptTitle, isNoteBesideTitle ? undefined : block.note)]
+    if (block.kind === 'text') return [block.text]
+    const command = { title: block.title, text: block.text, note: isNoteBesideTitle ? undefined : block.note }
+    return [{ ...command, ...foldIfLong(block, block.title ?? step.title) }]
   })
-}
-
-/** Shows a short command in full, and folds a script. */
-function toCommandPart(
-  command: RunbookCommandBlock,
-  title: string,
-  note: string | undefined,
-): StepParts[number] {
-  if (!isLongScript(command)) return { text: command.text, note }
-  return { text: command.text, note, title, mutatingCommands: listMutatingCommands(command) }
-}
-
-/**
- * Returns the title that a script takes from the sentence before it. Returns undefined if `script` needs no
- * title, or if `intro` does not introduce it.
- */
-function findTitleFromIntro(
-  intro: RunbookBlock | undefined,
-  script: RunbookBlock | undefined,
-): string | undefined {
-  const needsTitle = script?.kind === 'command' && script.title === undefined && isLongScript(script)
-  const isIntro = intro?.kind === 'text' && intro.introducesNextBlock
-  return needsTitle && isIntro ? intro.text.replace(/[:.]$/, '') : undefined
-}
-
-/** A command with more lines is folded. */
-const maxUnfoldedLines = 5
-
-/** A command that only reads needs no review, so it is folded sooner. */
-const maxUnfoldedReadOnlyLines = 2
-
-function isLongScript({ text, programCalls }: RunbookCommandBlock): boolean {
-  const isReadOnly =
-    programCalls.length > 0 && programCalls.every(({ changeScope }) => changeScope === 'nothing')
-  const lineCount = text.split('\n').length
-  return lineCount > (isReadOnly ? maxUnfoldedReadOnlyLines : maxUnfoldedLines)
 }

@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react'
+import { useEffect } from 'react'
 import {
   type RunbookBlock,
   type RunbookSection,
@@ -7,9 +7,8 @@ import {
 } from '../../core/operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { CommandBlock } from '../../ui/Commands.tsx'
+import { CommandBlock, FoldedScript } from '../../ui/Commands.tsx'
 import { CopyButton, DownloadButton } from '../../ui/ExportButtons.tsx'
-import { useDeferredOutput } from '../../ui/pending-loads.ts'
 import { copyButtonAriaLabels } from '../../ui/messages.ts'
 import { DataTable } from '../../ui/DataTable.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -17,9 +16,10 @@ import { PathCode, VisuallyHidden, RichText } from '../../ui/Text.tsx'
 import { clearRequestedChapter, useRequestedChapter } from '../base/state/output-view.ts'
 import { useStepHeadingRef } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
-import { readRunbookFailureReason, buildRunbookFileName, buildPageRunbook } from './runbook-files.ts'
+import { readRunbookFailureReason, buildRunbookFileName } from './runbook-files.ts'
 import styles from './RunbookPage.module.css'
-import { useShownMemberState } from '../base/state/shown-cluster.ts'
+import { useRunbook } from './use-runbook.ts'
+import { foldIfLong, nameScriptsAfterIntros } from '../base/export/fold-scripts.ts'
 import { FleetMemberSelect } from '../base/components/ClusterChoice.tsx'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 import { describeRequiredShell } from '../../core/operate/runbook/markdown.ts'
@@ -45,21 +45,6 @@ export default function RunbookPage(): React.JSX.Element {
       </h1>
       {runbook ? <RunbookOrFailure runbook={runbook} /> : busyPlaceholder}
     </article>
-  )
-}
-
-/**
- * Returns null while the chart templates are loading, because the commands need the names of the rendered
- * objects.
- */
-function useRunbook(): Runbook | null {
-  // If the config describes several virtual clusters, the first one is shown until the user selects another.
-  const shownClusterState = useShownMemberState('first-member', (state) => state)
-  // A runbook is long, so it is deferred to keep typing responsive.
-  const { areOutputsReady, config, catalog, view } = useDeferredOutput(shownClusterState)
-  return useMemo(
-    () => (areOutputsReady ? buildPageRunbook({ config, catalog, view }) : null),
-    [areOutputsReady, config, catalog, view],
   )
 }
 
@@ -102,6 +87,7 @@ function renderFindingsLink(linkText: string): React.JSX.Element {
 function RunbookContent({ runbook }: RunbookProps): React.JSX.Element {
   const { sections: chapters } = runbook
   useScrollToRequestedChapter()
+  useEffect(unfoldWhilePrinting, [])
   return (
     <>
       <p>{describeRequiredShell()}</p>
@@ -118,6 +104,19 @@ function RunbookContent({ runbook }: RunbookProps): React.JSX.Element {
   )
 }
 
+/** In older browsers, no style can show the content of a closed `<details>`. */
+function unfoldWhilePrinting(): () => void {
+  window.addEventListener('beforeprint', unfoldUntilPrinted)
+  return () => window.removeEventListener('beforeprint', unfoldUntilPrinted)
+}
+
+function unfoldUntilPrinted(): void {
+  for (const fold of document.querySelectorAll('details:not([open])')) {
+    fold.setAttribute('open', '')
+    window.addEventListener('afterprint', () => fold.removeAttribute('open'), { once: true })
+  }
+}
+
 /** Scrolls to the chapter that another part of the page has asked for, such as a search result. */
 function useScrollToRequestedChapter(): void {
   const chapterId = useRequestedChapter()
@@ -131,8 +130,16 @@ function useScrollToRequestedChapter(): void {
   }, [chapterId])
 }
 
+/** Troubleshoot asks for these chapters, although not every backing store has them. */
+const fallbackChapterIds: Readonly<Record<string, string>> = {
+  'lost-namespace': 'restore',
+  restore: 'back-up',
+}
+
 function scrollToChapter(chapterId: string): void {
   const heading = document.getElementById(buildHeadingId(chapterId))
+  const fallbackId = fallbackChapterIds[chapterId]
+  if (!heading && fallbackId) scrollToChapter(fallbackId)
   heading?.scrollIntoView({ block: 'start' })
   heading?.focus({ preventScroll: true })
 }
@@ -181,7 +188,7 @@ function Chapter({ id, title, blocks }: RunbookSection): React.JSX.Element {
       <h2 id={buildHeadingId(id)} tabIndex={-1} className={styles['chapterTitle']}>
         {title}
       </h2>
-      {blocks.map((block, index) => (
+      {nameScriptsAfterIntros(blocks).map((block, index) => (
         // Blocks have no other identity than their position.
         // oxlint-disable-next-line react/no-array-index-key
         <Block key={index} block={block} chapterTitle={title} />
@@ -196,6 +203,12 @@ interface BlockProps {
 }
 
 function Block({ block, chapterTitle }: BlockProps): React.JSX.Element {
+  if (block.kind === 'text' && block.stepNumber !== undefined)
+    return (
+      <h3 className={styles['stepTitle']}>
+        <span className={styles['stepNumber']}>{block.stepNumber}</span> {block.text}
+      </h3>
+    )
   if (block.kind === 'text')
     return (
       <p>
@@ -204,8 +217,10 @@ function Block({ block, chapterTitle }: BlockProps): React.JSX.Element {
     )
   if (block.kind === 'warning') return <WarningBlock text={block.text} />
   if (block.kind === 'list') return <ListBlock items={block.items} />
-  if (block.kind === 'command') return <CommandBlock {...block} />
-  return <TableBlock block={block} chapterTitle={chapterTitle} />
+  if (block.kind === 'table') return <TableBlock block={block} chapterTitle={chapterTitle} />
+  // A script without a title stays open: under the chapter's title, several scripts would look the same.
+  const fold = foldIfLong(block)
+  return fold ? <FoldedScript {...block} {...fold} /> : <CommandBlock {...block} />
 }
 
 function WarningBlock({ text }: { readonly text: string }): React.JSX.Element {

@@ -86,3 +86,24 @@ test('another view opens it at a chapter', async () => {
   const heading = await screen.findByRole('heading', { level: 2, name: 'Restore' })
   await waitFor(() => expect(document.activeElement).toBe(heading))
 })
+
+test('opens at Restore if the backing store has no chapter for a lost namespace', async () => {
+  await openRunbook({
+    ...named,
+    overrides: { controlPlane: { backingStore: { etcd: { embedded: { enabled: true } } } } },
+  })
+  act(() => openRunbookChapter('lost-namespace'))
+  await waitFor(() => expect(document.activeElement?.textContent).toBe('Restore'))
+})
+
+test('folds a script under its name, except while printing', async () => {
+  await openRunbook()
+  const script = within(chapter('The namespace is gone'))
+    .getByText('Put the certificates back', { selector: 'summary *' })
+    .closest('details')
+  expect(script?.open).toBe(false)
+  window.dispatchEvent(new Event('beforeprint'))
+  expect(script?.open).toBe(true)
+  window.dispatchEvent(new Event('afterprint'))
+  expect(script?.open).toBe(false)
+})

@@ -25,7 +25,7 @@ export function openOutputTab(tab: string): void {
   else useOutputSelection.setState({ tab })
 }
 
-/** Opens the runbook at a chapter, or at the top if it has no such chapter. */
+/** Opens the runbook at a chapter. If it lacks that one, it opens at a related chapter or at the top. */
 export function openRunbookChapter(chapter: string): void {
   useOutputSelection.setState({ chapter })
   location.hash = 'runbook'

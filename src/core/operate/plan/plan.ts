@@ -29,7 +29,6 @@ import { planUpgradeSequence } from './upgrade-sequence.ts'
 import { buildUncheckedUpgradeSteps, findMissingPackageStep } from './steps/package-steps.ts'
 
 export { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
-export { listMutatingCommands } from '../../text/shell/excerpt.ts'
 export type { RunbookBlock, RunbookCommandBlock } from '../runbook/write.ts'
 export { describePlanRestarts } from './restarts.ts'
 export { doesCommandTakeValuesFile, getDefaultInstallerFileName } from './files.ts'
