@@ -117,7 +117,7 @@ test.each([
   const save = within(steps()).getByRole('button', { name: `Download ${name}` })
   expect((await savedBy(() => page.user.click(save))).name).toBe(name)
   expect(findSingleInstallerFileName(page.config())).toBe(name)
-  await page.user.click(screen.getByRole('link', { name: 'Runbook' }))
+  await page.user.click(within(screen.getByRole('main')).getByRole('link', { name: 'Runbook' }))
   const runbook = await screen.findByRole('article', { name: 'Runbook' })
   await waitFor(() => expect(runbook.textContent).toContain(`Save ${name}`))
   expect(runbook.textContent).not.toMatch(/(application|release)\.yaml/)

@@ -47,6 +47,7 @@ export function StepList({ currentViewId }: { readonly currentViewId: string }):
   const otherViews = [
     { id: 'findings', title: messages.findings() },
     { id: 'settings', title: messages.allSettings() },
+    { id: 'runbook', title: messages.runbook() },
   ]
   const currentEntry = [...sharedViews, ...steps, ...otherViews].find(({ id }) => id === currentViewId)
   const { navRef, isOpen, toggle } = useDropdownList()

@@ -30,6 +30,7 @@ export const messages = {
     t`${title}, step ${stepNumber} of ${stepCount}`,
   optionalStepsHeading: () => t`Optional`,
   optionalStep: (title: string) => t`${title}, optional`,
+  runbook: () => t`Runbook`,
   allSettings: () => t`All settings`,
   hostCluster: () => t`Host cluster`,
   hostNotChecked: () => t`not checked`,
