@@ -6,6 +6,8 @@ import { listWordsToHighlight } from '../../wizard/search/query.ts'
 import { type FoundSetting, searchSettings } from '../../wizard/search/search.ts'
 import { useSearchQuery } from '../base/routing/setting-address.ts'
 import { useWizard } from '../base/state/store.ts'
+import { useRunbook } from '../runbook/use-runbook.ts'
+import { listChapterGuides } from './chapter-guides.ts'
 import { listSearchGuides } from './guides.ts'
 import { findSearchResultTarget } from './search-result-target.ts'
 import { searchResultMessages as messages } from './messages.ts'
@@ -14,7 +16,12 @@ import { SearchResultOption } from './SearchResultOption.tsx'
 import { useSettingVersionRanges } from './use-setting-version-ranges.ts'
 import type { SettingsFilterId } from './tree-filters.ts'
 import type { FormState } from '../../wizard/form/step.ts'
-import { type SearchIndex, buildUserPathIndex, buildSearchIndex } from '../../wizard/search/search-index.ts'
+import {
+  type SearchIndex,
+  buildGuideIndex,
+  buildUserPathIndex,
+  buildSearchIndex,
+} from '../../wizard/search/search-index.ts'
 
 // The results of the settings search, grouped by where they lead. A result is a setting, or a "guide" that
 // leads to a feature, a view or a chapter of the runbook. A setting has a `stepTitle` if a step of the form
@@ -92,18 +99,23 @@ function useSearchResults(query: string, filterId: SettingsFilterId): readonly F
 }
 
 /**
- * Returns one index for the guides and the settings of all chart versions, and one for the keys and list
- * items that the user has added.
+ * Returns one index for the guides and the settings of all chart versions, one for the keys and list items
+ * that the user has added, and one for the chapters of the runbook.
  */
 function useSearchIndexes(): readonly SearchIndex[] {
   const catalog = useWizard((state) => state.catalog)
   const overrides = useWizard((state) => state.view.minimalOverrides)
   const versionRanges = useSettingVersionRanges()
+  const runbook = useRunbook()
   // `buildSearchIndex` caches its result, so it needs no `useMemo`.
   const chartIndex = buildSearchIndex(catalog, versionRanges.rangesOfAllSettings, listSearchGuides)
   return useMemo(
-    () => [chartIndex, buildUserPathIndex(catalog, overrides, chartIndex)],
-    [catalog, overrides, chartIndex],
+    () => [
+      chartIndex,
+      buildUserPathIndex(catalog, overrides, chartIndex),
+      buildGuideIndex(runbook ? listChapterGuides(runbook) : []),
+    ],
+    [catalog, overrides, chartIndex, runbook],
   )
 }
 

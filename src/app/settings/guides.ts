@@ -5,27 +5,20 @@ import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { allFieldSets, getEntryElementId, findQuestionByPath } from '../../wizard/steps/field-index.ts'
 import { mainPresets, specialPresets } from '../../wizard/steps/start/presets.ts'
 import { setStartStepSectionOpen } from '../base/routing/open-config-field.ts'
-import { openRunbookChapter } from '../base/state/output-view.ts'
 import { goToSettingField, goToStepRow, restrictionsSectionId } from '../base/routing/open-field.ts'
 import { navigate } from '../base/routing/route.ts'
 
 // Lists the "guides" for the settings search. A guide is a search result that is not a single chart setting,
-// but leads to a feature that takes several settings (a set-up), a question of the form, a runbook chapter or
-// another view. Its keywords are extra search terms, in English and German.
+// but leads to a feature that takes several settings (a set-up), a question of the form or another view.
+// Its keywords are extra search terms, in English and German.
 
 /** The setting that holds the flags of the API server. */
 const apiServerArgsPath = ['controlPlane', 'distro', 'k8s', 'apiServer', 'extraArgs']
 
-/** Lists all guides. They are created when the search starts, because the language is known only then. */
+/** These guides are created when the search starts, because the language is known only then. */
 export function listSearchGuides(): readonly Guide[] {
   const setUpGuides = listSetUpGuides()
-  return [
-    ...setUpGuides,
-    ...listQuestionGuides(setUpGuides),
-    ...listPresetGuides(),
-    ...listChapterGuides(),
-    ...listViewGuides(),
-  ]
+  return [...setUpGuides, ...listQuestionGuides(setUpGuides), ...listPresetGuides(), ...listViewGuides()]
 }
 
 function listSetUpGuides(): readonly Guide[] {
@@ -148,75 +141,6 @@ function listPresetGuides(): readonly Guide[] {
       },
     }),
   )
-}
-
-function listChapterGuides(): readonly Guide[] {
-  return [
-    createChapterGuide({
-      id: 'back-up',
-      title: t`Back up`,
-      help: t`Commands that save the state, and how to test them`,
-      keywords: 'backup snapshot disaster recovery velero etcd save sicherung sichern',
-    }),
-    createChapterGuide({
-      id: 'restore',
-      title: t`Restore`,
-      help: t`Commands that bring a saved state back`,
-      keywords: 'restore backup disaster recovery data loss rollback wiederherstellen',
-    }),
-    createChapterGuide({
-      id: 'certificates',
-      title: t`Certificates`,
-      help: t`When they expire, and how to renew them`,
-      keywords: 'certificate expired renew rotate rotation tls x509 zertifikat abgelaufen erneuern',
-    }),
-    createChapterGuide({
-      id: 'failures',
-      title: t`When something fails`,
-      help: t`What to do after a node, zone or pod failure`,
-      keywords: 'outage incident node down recovery quorum lost disaster emergency ausfall notfall',
-    }),
-    createChapterGuide({
-      id: 'fail-over',
-      title: t`Test the failover`,
-      help: t`How to check that another replica takes over`,
-      keywords: 'failover leader chaos drill test ausfall testen',
-    }),
-    createChapterGuide({
-      id: 'scale',
-      title: t`Scale`,
-      help: t`How to change the number of replicas`,
-      keywords: 'scale up down resize skalieren',
-    }),
-    createChapterGuide({
-      id: 'connect',
-      title: t`Connect`,
-      help: t`How to get a kubeconfig and reach the API`,
-      keywords: 'connect kubeconfig login access kubectl verbinden zugriff',
-    }),
-    createChapterGuide({
-      id: 'remove',
-      title: t`Remove`,
-      help: t`How to uninstall the virtual cluster, and what stays`,
-      keywords: 'uninstall delete remove destroy clean up löschen entfernen deinstallieren',
-    }),
-  ]
-}
-
-function createChapterGuide({
-  id: chapterId,
-  title,
-  help,
-  keywords,
-}: Omit<Guide, 'locationTitle' | 'open'>): Guide {
-  return {
-    id: `runbook/${chapterId}`,
-    title,
-    locationTitle: t`Runbook`,
-    help,
-    keywords: `runbook ${keywords}`,
-    open: () => openRunbookChapter(chapterId),
-  }
 }
 
 function listViewGuides(): readonly Guide[] {

@@ -4,7 +4,10 @@ import { type LoadedLifetimes } from '../../wizard/search/search-entries.ts'
 import { searchSettings } from '../../wizard/search/search.ts'
 import { listSearchGuides } from './guides.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
-import { buildUserPathIndex, buildSearchIndex } from '../../wizard/search/search-index.ts'
+import { runbookCase } from '../../core/operate/runbook/runbook-case.fixture.ts'
+import { buildRunbook } from '../../core/operate/runbook/runbook.ts'
+import { listChapterGuides } from './chapter-guides.ts'
+import { buildGuideIndex, buildUserPathIndex, buildSearchIndex } from '../../wizard/search/search-index.ts'
 
 let catalog: Catalog
 let lifetimes: LoadedLifetimes
@@ -14,8 +17,10 @@ beforeAll(async () => {
   if (!loaded) throw new Error('No facts of 0.36')
   catalog = loaded
 })
+const runbook = buildRunbook(await runbookCase('0.36'))
+const chapterIndex = buildGuideIndex(listChapterGuides(runbook))
 const texts = (query: string): string[] =>
-  searchSettings([buildSearchIndex(catalog, lifetimes, listSearchGuides)], query).map(
+  searchSettings([buildSearchIndex(catalog, lifetimes, listSearchGuides), chapterIndex], query).map(
     ({ pathText }) => pathText,
   )
 
@@ -65,6 +70,7 @@ test.each([
   ['trust policy', 'sync.toHost.serviceAccounts'],
   ['backup', 'runbook/back-up'],
   ['disaster recovery', 'runbook/restore'],
+  ['restore', 'runbook/restore'],
   ['rate limiting', 'controlPlane.distro.k8s.apiServer.extraArgs/--max-requests-inflight'],
   ['--oidc-issuer-url=https://id', 'controlPlane.distro.k8s.apiServer.extraArgs'],
   ['ssl', 'controlPlane.proxy.extraSANs'],
@@ -102,6 +108,8 @@ test.each([
   ['use my own registry', 'controlPlane.advanced.defaultImageRegistry'],
   ['how much memory does the control plane need', 'controlPlane.statefulSet.resources.requests.memory'],
   ['what if a node fails', 'runbook/failures'],
+  ['namespace deleted', 'runbook/lost-namespace'],
+  ['my namespace was deleted', 'runbook/lost-namespace'],
   ['disposable', 'set-up/preset.throw-away'],
   ['run without root', 'set-up/option.rootless'],
   ['connect with kubectl from outside', 'runbook/connect'],
@@ -118,6 +126,13 @@ test.each([
   ['teams', 'set-up/several'],
   ['http proxy', 'set-up/proxy'],
 ])('answers %j with %s', (question, path) => expect(texts(question)[0]).toBe(path))
+
+test('finds each chapter of the runbook by its heading', () => {
+  const missed = runbook.sections.filter(
+    ({ id, title }) => !texts(title).slice(0, 6).includes(`runbook/${id}`),
+  )
+  expect(missed.map(({ title }) => title)).toEqual([])
+})
 
 test('ranks removed and deprecated settings last', () => {
   const found = searchSettings([buildSearchIndex(catalog, lifetimes, listSearchGuides)], 'k3s')

@@ -77,7 +77,7 @@ const blankSettingProperties = {
   onlyInOtherVersions: null,
 }
 
-function buildGuideEntry(guide: Guide): SearchEntry {
+export function buildGuideEntry(guide: Guide): SearchEntry {
   return {
     ...blankSettingProperties,
     pathText: guide.id,

@@ -5,6 +5,7 @@ import { computeSearchEntryWeight } from './entry-weight.ts'
 import { splitCamelCaseWords, toSingular } from './query.ts'
 import {
   buildCatalogSearchEntries,
+  buildGuideEntry,
   buildUserPathSearchEntries,
   type Guide,
   type LoadedLifetimes,
@@ -88,6 +89,11 @@ export function buildUserPathIndex(
   chartIndex: SearchIndex,
 ): SearchIndex {
   return indexEntries(buildUserPathSearchEntries(catalog, values, chartIndex.entriesByPath))
+}
+
+/** Indexes guides that depend on the configuration, which the cached index therefore cannot have. */
+export function buildGuideIndex(guides: readonly Guide[]): SearchIndex {
+  return indexEntries(guides.map(buildGuideEntry))
 }
 
 /**
