@@ -31,8 +31,8 @@ const vclusterSnapshotContextPattern = combineAlternatives(
 const backupJobContextPattern = combineAlternatives([
   /Failed to copyto\b/,
   /ERROR : snapshot: /,
-  /-\d{8}-\d{6}\.db\b/, // the file of a backup: `dev-20261228-030000.db`
-  /vcluster-etcd-backup/,
+  /-\d{8}-\d{6}\.(?:db|tar\.gz)\b/, // the file of a backup: `dev-20261228-030000.db`
+  /vcluster-(?:etcd|sqlite)-backup/,
 ])
 
 /**
@@ -108,7 +108,7 @@ const listStorageCauses = ({ checkCommand, credentialsAdvice }: StorageCauseOpti
 ]
 
 /** Matches the last line of a successful backup job: `Backup: dev-20261228-030000.db`. */
-const backupStoredLinePattern = /Backup: \S+-\d{8}-\d{6}\.db\s*$/
+const backupStoredLinePattern = /Backup: \S+-\d{8}-\d{6}\.(?:db|tar\.gz)\s*$/
 
 /**
  * The symptoms of the storage of vCluster's snapshots and of the backup job.

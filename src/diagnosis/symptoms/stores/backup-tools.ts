@@ -45,6 +45,24 @@ export const backupToolSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: core/chart/generators/backup-scripts.ts.
+  {
+    id: 'backup-no-snapshot',
+    rankedAs: 'backup-or-restore-failure',
+    patterns: [/The control plane gave no snapshot\.|The snapshot is incomplete\./],
+    meaning: 'The job got no complete snapshot from the control plane, so it stored no backup.',
+    causes: [
+      {
+        title: 'The control plane is stopped, still starting, out of memory, or cannot be reached',
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
+        steps: [
+          {
+            text: 'Run the job again once the control plane is ready. If it still fails, check the memory limit, the network policies and the permission for pods/exec.',
+          },
+        ],
+      },
+    ],
+  },
   // Source: etcdutl snapshot/v3_snapshot.go, pg_restore, core/chart/generators/backup-job.ts.
   {
     id: 'backup-damaged',
