@@ -31,7 +31,10 @@ interface ChoiceDefinition {
   readonly title: string
   /** `$VC` stands for the release name, and `$NS` for its namespace. */
   readonly commandTemplate: string | null
-  /** Words and phrases with which people describe this observation, in English and German. */
+  /**
+   * Words and phrases with which people describe this observation, in English and German. One that ends in
+   * `*` also matches longer words: `crash*` matches "crashloop".
+   */
   readonly keywords: readonly string[]
   /**
    * For a fault without an error message of its own: the known symptom to report if the output shows no
@@ -54,7 +57,7 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
         id: 'helm',
         title: 'Helm install or upgrade fails',
         commandTemplate: null,
-        keywords: ['helm install', 'helm upgrade', 'upgrade fails', 'installation', 'aktualisieren'],
+        keywords: ['helm install', 'helm upgrade', 'upgrade fails', 'installation*', 'aktualisieren'],
       },
       {
         id: 'missing',
@@ -73,7 +76,7 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
         title: 'Pod keeps restarting',
         commandTemplate:
           'kubectl logs --selector=app=vcluster,release=$VC --all-containers --previous --tail=50 --namespace=$NS',
-        keywords: ['restart', 'crash', 'startet dauernd neu', 'startet immer', 'abgestürzt'],
+        keywords: ['restart', 'crash*', 'startet dauernd neu', 'startet immer', 'abgestürzt'],
       },
       {
         id: 'not-ready',
@@ -86,7 +89,7 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
         id: 'image',
         title: 'Image cannot be pulled',
         commandTemplate: 'kubectl describe pods --selector=release=$VC --namespace=$NS',
-        keywords: ['image', 'pull', 'registry'],
+        keywords: ['image*', 'pull', 'registry'],
       },
     ],
   },
@@ -97,7 +100,7 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
         id: 'connect',
         title: 'kubectl cannot connect',
         commandTemplate: 'kubectl get namespaces',
-        keywords: ['connect', 'cannot reach', 'verbinden', 'verbindung', 'nicht erreichbar'],
+        keywords: ['connect*', 'cannot reach', 'verbinden', 'verbindung*', 'nicht erreichbar'],
       },
       {
         id: 'read-only',
@@ -109,19 +112,27 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
         id: 'slow',
         title: 'Everything is slow',
         commandTemplate: buildSyncerLogCommand('--tail=500'),
-        keywords: ['slow', 'langsam', 'latency', 'takes long'],
+        keywords: ['slow*', 'langsam', 'latency', 'takes long'],
       },
       {
         id: 'year',
         title: 'Stopped working after a year',
         commandTemplate: 'vcluster certs check $VC --namespace=$NS',
-        keywords: ['a year', 'einem jahr', 'certificate', 'zertifikat', 'abgelaufen', 'expired'],
+        keywords: ['a year', 'einem jahr', 'certificate', 'zertifikat*', 'abgelaufen', 'expired'],
       },
       {
         id: 'empty',
         title: 'Suddenly empty',
         commandTemplate: 'kubectl get pods,pvc --namespace=$NS',
         keywords: ['empty', 'gone', 'disappeared', 'lost', 'verschwunden', 'leer'],
+        fallbackSymptomId: 'data-lost-with-pod',
+      },
+      {
+        id: 'namespace-gone',
+        title: 'Host namespace is gone',
+        commandTemplate: 'kubectl get namespaces',
+        keywords: ['accident*', 'by mistake', 'recover*', 'restore', 'versehen*', 'wiederherstell*'],
+        fallbackSymptomId: 'namespace-gone',
       },
     ],
   },
@@ -283,9 +294,10 @@ const wordSeparatorPattern = /[^\p{L}\d-]+/gu
  * Returns the IDs of the choices whose keywords occur in a description, the one with the most keywords first.
  */
 function rankChoiceIds(description: string): readonly string[] {
-  // Every word gets a space before it, so that ` crash` matches "crashes", but not "aircrash".
-  const spacedWords = ` ${description.toLowerCase().replaceAll(wordSeparatorPattern, ' ')}`
-  const isInDescription = (keyword: string): boolean => spacedWords.includes(` ${keyword}`)
+  const spacedWords = ` ${description.toLowerCase().replaceAll(wordSeparatorPattern, ' ')} `
+  // A keyword may be inflected, but is not the start of another word: `names` must not match "namespace".
+  const isInDescription = (keyword: string): boolean =>
+    new RegExp(` ${keyword.replace('*', '\\S*')}(?:e?[dnrs]?|ing)[ -]`).test(spacedWords)
   return listChoiceDefinitions()
     .map(({ id, keywords }) => ({ id, matchCount: keywords.filter(isInDescription).length }))
     .filter(({ matchCount }) => matchCount > 0)

@@ -241,7 +241,7 @@ describe('without a cause', () => {
   })
 
   test('a symptom can be chosen whose output shows nothing', () => {
-    expect(listSymptomChoices()).toHaveLength(17)
+    expect(listSymptomChoices()).toHaveLength(18)
     expect(answerTo('node-1   Ready   <none>   9d   v1.35.1', { symptomChoiceId: 'nodes' }).symptom).toBe(
       'old-nodes',
     )

@@ -4,6 +4,7 @@ import {
   type ObservedProblem,
   type OutputWithClusters,
 } from './causes/problems.ts'
+import { findDescribedLoss, mayBeWrittenByUser } from './causes/described-loss.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
 import { findMissingControlPlane, findStateProblems } from './causes/state-problems.ts'
 import { isRankedBefore } from './symptoms/precedence-groups.ts'
@@ -30,7 +31,29 @@ export function rankProblems(
     stateProblems.push(missingPodProblem)
   }
   const sortedProblems = findProblems(symptomMatches, stateProblems, outputWithClusters)
-  return prependRejectedSettings(sortedProblems, unknownFailure, outputWithClusters)
+  const problems = prependRejectedSettings(sortedProblems, unknownFailure, outputWithClusters)
+  const loss = findDescribedLoss(outputWithClusters)
+  return loss && canLossExplain(problems, unknownFailure, outputWithClusters) ? [loss, ...problems] : problems
+}
+
+const missingReleasePattern =
+  /\(NotFound\)|(?:namespaces? \S+|release:) not found|find vcluster|no deployed releases/i
+
+/**
+ * After a loss, things are not found and requests fail. Any other fault in the output says more than the
+ * user's words: they may have deleted something while trying to repair it.
+ */
+function canLossExplain(
+  [firstProblem]: readonly ObservedProblem[],
+  unknownFailure: UnknownFailure | null,
+  { evidence }: OutputWithClusters,
+): boolean {
+  if (evidence.objects.some(({ kind, isReady }) => kind === 'pod' && isReady === false)) return false
+  const lineIndex = (firstProblem ?? unknownFailure)?.lineIndex
+  if (lineIndex === undefined) return true
+  if (missingReleasePattern.test(evidence.messageLines[lineIndex] ?? '')) return true
+  if (!firstProblem) return mayBeWrittenByUser(lineIndex, evidence)
+  return !isRankedBefore(firstProblem.symptom.rankedAs, 'client-request-failure')
 }
 
 /**

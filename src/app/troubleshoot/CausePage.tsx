@@ -4,6 +4,7 @@ import type { CauseAnswer } from '../../diagnosis/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import commandStyles from '../../ui/Commands.module.css'
 import { Panel } from '../../ui/Panel.tsx'
+import { RichText } from '../../ui/Text.tsx'
 import { FixDialog } from '../base/components/FixDialog.tsx'
 import { notify } from '../base/state/notices.ts'
 import { openRunbookChapter } from '../base/state/output-view.ts'
@@ -196,7 +197,7 @@ function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemPr
   const { text, commands, runbook: runbookChapter, changes: changesCluster } = step
   const { failedNode } = cause
   const canSimulateFailure = failedNode !== null && hasOpenValuesFile()
-  const canOpenRunbook = runbookChapter !== undefined && !isFileForOtherCluster && hasOpenValuesFile()
+  const canOpenRunbook = runbookChapter !== undefined && !isFileForOtherCluster
   return (
     <li>
       <div className={styles['step']}>
@@ -210,13 +211,30 @@ function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemPr
       ) : (
         commands.map((command) => <ShellCommands key={command} text={command} />)
       )}
-      {canOpenRunbook && (
-        <Button variant="link" onClick={() => openRunbookChapter(runbookChapter)}>
-          {messages.showInRunbook()}
-        </Button>
-      )}
+      {canOpenRunbook && <RunbookLink chapterId={runbookChapter} />}
     </li>
   )
+}
+
+/** The runbook is that of the form, which need not be the broken virtual cluster. The link says so. */
+function RunbookLink({ chapterId }: { readonly chapterId: string }): React.JSX.Element {
+  const { name, namespace } = useWizard(({ config }) => config.release)
+  const noteId = useId()
+  const note = hasOpenValuesFile() ? messages.runbookIsFor(name, namespace) : messages.runbookIsExample()
+  return (
+    <>
+      <Button variant="link" aria-describedby={noteId} onClick={() => openRunbookChapter(chapterId)}>
+        {messages.showInRunbook()}
+      </Button>
+      <p id={noteId}>
+        <RichText text={note} renderersByTag={{ link: renderOpenLink }} />
+      </p>
+    </>
+  )
+}
+
+function renderOpenLink(linkText: string): React.JSX.Element {
+  return <a href="#open">{linkText}</a>
 }
 
 /** The URL of this page is `#broken`. The failure simulation returns to it. */

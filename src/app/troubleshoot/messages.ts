@@ -48,6 +48,10 @@ export const messages = {
   showSetting: () => t`Show the setting`,
   settingValueLabel: (name: string, value: string) => t`${name}: ${value}. Show the setting`,
   simulateFailure: () => t`Show what still works`,
+  runbookIsFor: (name: string, namespace: string) =>
+    t`They are for ${name} in ${namespace}. For another virtual cluster, <link>open its values</link> first.`,
+  runbookIsExample: () =>
+    t`They are only an example until you <link>open the values of your virtual cluster</link>.`,
   showInRunbook: () => t`Show the commands in the runbook`,
   openFile: () => t`Open your values file`,
   otherSymptomsHeading: () => t`Also seen`,

@@ -98,6 +98,18 @@ test('takes the commands of a restore from the runbook of the file', async () =>
   expect(out).toMatch(/vcluster restore blue "\$BACKUP"/)
 })
 
+test.each(['my namespace was deleted', 'we lost our data'])(
+  'names the recovery for %j, and prints no command that changes something',
+  async (description) => {
+    const { out } = await tryRun(
+      ['diagnose', '-f', 'values.yaml', '--name', 'blue', '--namespace', 'tenants'],
+      { '-': description, 'values.yaml': '{}' },
+    )
+    expect(out).toContain('(section "The namespace is gone" of the runbook; see docs/backups.md)')
+    expect(out).not.toContain('[changes the cluster]')
+  },
+)
+
 describe('usage errors', () => {
   test.each([
     [['one', 'two'], 'takes one file'],

@@ -178,12 +178,18 @@ function formatStep(step: RepairStep, index: number): string {
   return `  ${index + 1}. ${marker}${toPrintableLine(step.text)}${formatRunbookHint(step)}\n${commandLines}`
 }
 
-const runbookTitles = { 'back-up': 'Back up', restore: 'Restore', failures: 'When something fails' } as const
+const runbookTitles = {
+  'back-up': 'Back up',
+  restore: 'Restore',
+  'lost-namespace': 'The namespace is gone',
+  failures: 'When something fails',
+} as const
 
 /** Refers to a section of the runbook, unless the step has commands of its own. */
 function formatRunbookHint({ runbook, commands }: RepairStep): string {
   if (runbook === undefined || commands.length > 0) return ''
-  return ` (section "${runbookTitles[runbook]}" of the runbook)`
+  const manualHint = runbook === 'lost-namespace' ? '; see docs/backups.md' : ''
+  return ` (section "${runbookTitles[runbook]}" of the runbook${manualHint})`
 }
 
 const maxStateLines = 12

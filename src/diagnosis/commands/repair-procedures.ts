@@ -77,5 +77,7 @@ function readWholeRunbookSection(
   // The section about failures marks a node as out of service. Its commands are never offered, because only a
   // person can tell whether the machine of that node is really off.
   if (sectionId === undefined || sectionId === 'failures') return []
+  // No pasted text proves that a namespace of the host cluster was deleted, or which of its volumes survived.
+  if (sectionId === 'lost-namespace') return []
   return commandContext.getRunbookSection(sectionId)
 }

@@ -18,6 +18,7 @@ import { helmSymptoms } from './tools/helm.ts'
 import { imageSymptoms } from './host/images.ts'
 import { installerSymptoms } from './tools/installers.ts'
 import { invalidObjectSymptoms } from './host/invalid-objects.ts'
+import { lostDataSymptoms } from './stores/lost-data.ts'
 import { nodeSymptoms } from './host/nodes.ts'
 import { runningClusterSymptoms } from './running-cluster.ts'
 import { runningEtcdSymptoms } from './stores/running-etcd.ts'
@@ -53,6 +54,7 @@ export const symptoms: readonly Symptom[] = [
   ...containerSymptoms,
   ...componentSymptoms,
   ...startupValidationSymptoms,
+  ...lostDataSymptoms,
   ...storedDataSymptoms,
   ...databaseSymptoms,
   ...controlPlaneSymptoms,

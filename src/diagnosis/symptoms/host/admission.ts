@@ -5,6 +5,7 @@ import {
   syncedPodMentionPattern,
   componentsInAndOutsideVcluster,
 } from '../shared-conditions.ts'
+import { recoverySteps } from '../stores/lost-data.ts'
 import type { Symptom } from '../symptom.ts'
 
 // The known messages that appear when an API server rejects a pod or another object, or a namespace is being
@@ -56,10 +57,7 @@ export const admissionSymptoms: readonly Symptom[] = [
             text: 'Set the reclaim policy of the volumes to Retain at once, so that their data stays.',
             commands: ['kubectl patch pv VOLUME --patch={"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'],
           },
-          {
-            text: 'Install the virtual cluster again, and restore the backup or the volumes.',
-            runbook: 'restore',
-          },
+          ...recoverySteps,
         ],
       },
     ],

@@ -1,4 +1,5 @@
 import { installerAndClientSources, settingEquals, syncedPodMentionPattern } from '../shared-conditions.ts'
+import { recoverySteps, reinstallWarning } from '../stores/lost-data.ts'
 import type { Symptom } from '../symptom.ts'
 
 // The known messages that appear when the host cluster forbids an object, or lacks its namespace or CRD.
@@ -285,11 +286,14 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
     onlyFromSources: installerAndClientSources,
     alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
-    patterns: [/namespaces "[^"]+" not found/],
+    patterns: [/[Nn]amespaces? \\?["'“][^\s"]+["'”] not found/, /namespaces [a-z\d-]+ not found/],
     meaning: 'The namespace does not exist in the cluster.',
     causes: [
       {
         title: 'The installation did not create the namespace',
+        supportingPatterns: [
+          /install(?:ation)? failed|helm install|--install\b|when creating|failed to (?:create|apply)|SyncFailed/i,
+        ],
         checkCommand: 'kubectl get namespaces',
         outputIfConfirmed: 'The list lacks $NS.',
         steps: [
@@ -297,6 +301,18 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
             text: 'Create it. For the next time, add --create-namespace to Helm, CreateNamespace=true to the syncOptions of Argo CD, or install.createNamespace to Flux.',
             commands: ['kubectl create namespace $NS'],
           },
+        ],
+      },
+      {
+        title: 'The namespace was deleted, or never existed in this cluster',
+        checkCommand: 'kubectl get namespaces',
+        outputIfConfirmed: 'The list lacks $NS.',
+        warningText: reinstallWarning,
+        steps: [
+          {
+            text: 'Check the name and the context of kubectl. For a first installation, create the namespace or add --create-namespace to Helm, and skip the other steps.',
+          },
+          ...recoverySteps,
         ],
       },
     ],

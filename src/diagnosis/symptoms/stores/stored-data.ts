@@ -12,50 +12,11 @@ const stopEmptyClusterStep: RepairStep = {
   commands: [stopControlPlaneCommand],
 }
 
-/** Match the words with which a user describes lost data, rather than the message of a program. */
-const lostDataComplaintPatterns = [
-  /(?:everything|all (?:our |my )?(?:namespaces|deployments|pods|objects|data)) (?:is|are|has|have)? ?(?:gone|disappeared|lost|vanished)/i,
-  /(?:suddenly|cluster is) empty/i,
-  /alles (?:ist )?(?:weg|verschwunden)/i, // German for "everything is gone"
-]
-
 /**
  * Source: the source code and issues of vCluster.
  * @checked 2026-12-23
  */
 export const storedDataSymptoms: readonly Symptom[] = [
-  // Source: vcluster chart, persistence.
-  {
-    id: 'data-lost-with-pod',
-    rankedAs: 'startup-failure',
-    patterns: lostDataComplaintPatterns,
-    meaning: 'The virtual cluster started without its old data.',
-    causes: [
-      {
-        title: 'The data was in an emptyDir, and went with the pod',
-        supportingPatterns: [/No resources found in \S+ namespace/],
-        supportingPatternStrength: 'strong',
-        suspectSettingPaths: ['controlPlane.statefulSet.persistence.volumeClaim.enabled'],
-        checkCommand: 'kubectl get pvc --namespace=$NS',
-        outputIfConfirmed: 'No claim belongs to the control plane.',
-        warningText: 'Do not delete synced pods or volumes on the host cluster: they are what is left.',
-        steps: [
-          { text: 'Restore the latest backup into a cluster with a volume claim.', runbook: 'restore' },
-        ],
-      },
-      {
-        title: 'The backing store changed, or another volume is mounted',
-        checkCommand: 'kubectl get pvc --namespace=$NS',
-        outputIfConfirmed: 'An older claim exists besides the one in use.',
-        warningText: 'Do not delete any volume claim: one of them holds the data.',
-        steps: [
-          {
-            text: 'Return to the backing store and claim that were used before, as soon as the check shows them.',
-          },
-        ],
-      },
-    ],
-  },
   // Source: vcluster issues 314, 1154.
   {
     id: 'data-permission',
