@@ -5,10 +5,14 @@ import type { ScriptFold } from '../../../ui/Commands.tsx'
 // In Apply and the runbook, a long command (a "script") is folded: the user sees only its title and the lines
 // that change something.
 
+/** Matches a line such as `SIZE='20Gi'`. The user must fill it in, so it stays visible. */
+const declarationPattern = /^[A-Z_]+='.*/gm
+
 /** Returns null if the command is shown in full. */
 export function foldIfLong(command: RunbookCommandBlock, title = command.title): ScriptFold | null {
   if (title === undefined || !isFoldable(command)) return null
-  return { title, mutatingCommands: listMutatingCommands(command) }
+  const declarations = command.text.match(declarationPattern) ?? []
+  return { title, mutatingCommands: [...declarations, ...listMutatingCommands(command)] }
 }
 
 /**
@@ -43,10 +47,10 @@ const maxUnfoldedLines = 5
 const maxUnfoldedReadOnlyLines = 2
 
 /**
- * Matches text that the user must replace, as in `SIZE='20Gi'` and `--server=https://ADDRESS`. A plan's
+ * Matches text that the user must replace within a command, as in `--server=https://ADDRESS`. A plan's
  * NAME and NAMESPACE do not count: they are in every command, and the plan says so once.
  */
-const placeholderPattern = /^ *[A-Z_]+='|(?:=|:\/\/)(?!(?:NEW-)?NAME)[A-Z][A-Z_]{2,}(?![\w:])/m
+const placeholderPattern = /(?:=|:\/\/)(?!(?:NEW-)?NAME)[A-Z][A-Z_]{2,}(?![\w:])/m
 
 function isFoldable({ text, programCalls }: RunbookCommandBlock): boolean {
   if (placeholderPattern.test(text)) return false
