@@ -50,6 +50,13 @@ test.each([
   },
 )
 
+test('the namespace is not created a second time for a licence', async () => {
+  const { script } = (await chaptersOf({ snapshots: { auto: { schedule: '0 3 * * *' } } })).chapter(
+    'lost-namespace',
+  )
+  expect(script.match(/create (?:namespace|secret)/g)).toEqual(['create namespace', 'create secret'])
+})
+
 test.each<[Texts, string, string?]>([
   [{ VOLUMES: 'old.web foreign.data-shop-0' }, 'not from team'],
   [{ VOLUMES: 'old.web older.web' }, 'the same claim'],

@@ -12,7 +12,7 @@ import { buildRolloutWaits } from '../installers.ts'
 import { isEffectiveSettingTrue, type RunbookContext } from '../runbook-context.ts'
 import { buildBackupNamePrompt } from '../stores/procedure.ts'
 import { buildPutCertificatesBackBlocks } from '../stores/saved-certificates.ts'
-import { type RunbookBlock, type RunbookSection, runbookBlock } from '../write.ts'
+import { type RunbookBlock, type RunbookSection, runbookBlock, listProgramCalls } from '../write.ts'
 import { buildCopyBackupsBlocks } from './copy-backups.ts'
 import { buildRecreateNamespaceBlocks } from './namespace.ts'
 import {
@@ -20,6 +20,7 @@ import {
   buildChooseVolumesBlocks,
   buildSwitchVolumesBlock,
 } from './surviving-volumes.ts'
+import { matchesProgramCall } from '../../../text/shell/command.ts'
 
 // The runbook's section "The namespace is gone": one sequence that needs no other section. What returns and
 // what is lost was measured with vCluster 0.37.0-rc.1.
@@ -67,13 +68,17 @@ function explainLosses(): readonly RunbookBlock[] {
   ]
 }
 
+const createsNamespace = (block: RunbookBlock): boolean =>
+  listProgramCalls([block]).some((call) => matchesProgramCall(call, 'kubectl create namespace'))
+
 function buildReinstallBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const config = { ...context.config, release: { ...context.config.release, isUpgrade: false } }
+  const installBlocks = buildInstallSection({ ...context, config })?.blocks ?? []
   return [
     runbookBlock.text(
       t`Use the same name, namespace, version and values as before. If you, Argo CD or Flux have already installed it, only wait for the pods.`,
     ),
-    ...(buildInstallSection({ ...context, config })?.blocks ?? []),
+    ...installBlocks.filter((block) => !createsNamespace(block)),
     // A restore stops the control plane. If that has not issued the certificates yet, etcd can never start.
     runbookBlock.titledCommand(
       t`Wait for the pods`,
@@ -90,7 +95,9 @@ function buildReuseStoreBlocks(context: RunbookContext): readonly RunbookBlock[]
     ),
     ...addPauseIfNeeded(context, [buildSwitchVolumesBlock(context)]),
     ...buildFinalChecks(context),
-    runbookBlock.warning(t`The recovery ends here. Do not restore: the backup is older than this data.`),
+    runbookBlock.warning(
+      t`If the backing store runs on its old data, the recovery ends here. Do not restore: the backup is older.`,
+    ),
   ]
 }
 
