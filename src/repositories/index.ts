@@ -72,7 +72,7 @@ export {
 } from './edit/report/describe-change.ts'
 export * from './trace/index.ts'
 
-export { mapNamespacesToPrunability } from './fields/pruning.ts'
+export { listFoundationsLostFromTexts, listPruningEffects } from './compare/lost-foundations.ts'
 export { compareInstallers } from './fields/compare-installers.ts'
 export type { InstallerInput } from './fields/installer-comparison.ts'
 export { mergePreservedValues } from './fields/compare-installers.ts'

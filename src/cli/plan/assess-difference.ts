@@ -15,6 +15,7 @@ import {
   findInstallerHeadline,
   mergePreservedValues,
   listInstallerFieldEffects,
+  listPruningEffects,
   describeReplacement,
   type UnknownReason,
 } from '../../repositories/index.ts'
@@ -42,6 +43,8 @@ const titlesByUnknownReason: Readonly<Record<UnknownReason, string>> = {
   // An input is, for example, a variable of the script that installs the cluster.
   inputs: 'Unknown: an input that is not evaluated changes, or its key in a loop',
   references: 'Unknown: it refers to other values that cannot be read',
+  unlisted: 'Unknown: its release is no longer listed, and may be uninstalled',
+  wrapper: 'Unknown: the objects of its wrapper chart may change',
 }
 
 /** The fields of a release's identity that name its HelmRelease or Application. */
@@ -121,7 +124,10 @@ function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCl
     uncheckedVersionNotes: describeMissingPackages(
       [difference.before, difference.after].flatMap((side) => side?.importedRelease ?? []),
     ),
-    effects: listInstallerFieldEffects(difference.installerReport),
+    effects: [
+      ...listPruningEffects(difference.lostFoundations),
+      ...listInstallerFieldEffects(difference.installerReport),
+    ],
     title: installerTitle ?? 'Unknown: its chart version is not known here',
   }
 }
@@ -142,7 +148,7 @@ function assessUpdate(
     newRelease: newRendering,
     route: 'direct',
     addedErrors: errors,
-    losesNamespace: difference.losesNamespace,
+    pruningEffects: listPruningEffects(difference.lostFoundations),
   })
   const rows = buildChangeRows(oldRendering, newRendering, releaseEffects)
   const allEffects = addInstallerEffects(releaseEffects, difference.installerReport)

@@ -25,11 +25,7 @@ import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 import { buildTeamPolicyForRelease } from '../lint/check-values.ts'
 import type { LoadedChange } from './load-change.ts'
 import { listFilesForPlanCommands } from './input-files.ts'
-import {
-  completeInstallerDetails,
-  listNamespaceLossEffects,
-  readInstallerInputs,
-} from './installer-change.ts'
+import { completeInstallerDetails, listLostObjectEffects, readInstallerInputs } from './installer-change.ts'
 import { buildSaveValuesBlocks } from './save-files.ts'
 import { getInputName } from '../input/read-input.ts'
 import { describeHowToFetch } from '../input/built-in-charts.ts'
@@ -114,7 +110,7 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedUpgrade>
   // Flux deletes it. Or they may change a field of the installer in a harmful way.
   // With any such harm, the plan explains the harm instead of giving commands.
   const harmfulFileEffects = [
-    ...listNamespaceLossEffects(change),
+    ...listLostObjectEffects(change),
     ...listInstallerFieldEffects(installerReport).filter(({ severity }) => severity === 'error'),
   ]
 
@@ -210,7 +206,7 @@ function listAllEffects(change: LoadedChange, { plan, newRelease }: PlannedUpgra
       newRelease,
       route: plan.intermediateUpgrades,
       addedErrors: plan.findings.errors,
-      losesNamespace: listNamespaceLossEffects(change).length > 0,
+      pruningEffects: listLostObjectEffects(change),
     }),
     ...listSkippedMinorEffects(runningRelease, newRelease),
   ]

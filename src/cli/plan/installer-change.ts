@@ -1,8 +1,9 @@
-import { type ChangeEffect, namespacePrunedEffect } from '../../core/cluster/changes/index.ts'
+import type { ChangeEffect } from '../../core/cluster/changes/index.ts'
 import type { PlanInput } from '../../core/operate/plan/plan.ts'
 import {
   findInstallerOfOnlyRelease,
-  mapNamespacesToPrunability,
+  listFoundationsLostFromTexts,
+  listPruningEffects,
   type InstallerInput,
 } from '../../repositories/index.ts'
 import { findWrapperChartFolder } from './input-files.ts'
@@ -62,16 +63,14 @@ export function completeInstallerDetails(change: LoadedChange): PlanInput['insta
   return details
 }
 
-/**
- * Returns an effect if Flux would delete the Namespace of the release. That happens if the running side has
- * the Namespace and allows pruning it, and the new side lacks the Namespace.
- */
-export function listNamespaceLossEffects(change: LoadedChange): readonly ChangeEffect[] {
+/** Lists the effects of a Namespace or data claim that only the running side has, so that Flux deletes it. */
+export function listLostObjectEffects(change: LoadedChange): readonly ChangeEffect[] {
   const { runningSide, newSideAsWritten: newSide, config } = change
   if (runningSide.kind !== 'flux' || newSide.kind !== 'flux') return []
-  const { namespace } = config.release
-  const runningNamespaces = mapNamespacesToPrunability(runningSide.sources.map(({ text }) => text))
-  const newNamespaces = mapNamespacesToPrunability(newSide.sources.map(({ text }) => text))
-  const isPrunable = runningNamespaces.get(namespace) === true
-  return isPrunable && !newNamespaces.has(namespace) ? [namespacePrunedEffect] : []
+  const lostFoundations = listFoundationsLostFromTexts(
+    { ...config.release, values: runningSide.values },
+    runningSide.sources.map(({ text }) => text),
+    newSide.sources.map(({ text }) => text),
+  )
+  return listPruningEffects(lostFoundations)
 }

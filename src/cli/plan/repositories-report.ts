@@ -92,6 +92,9 @@ export function formatRepositoriesReport(
     style.headingPrefix + formatHeading(clusters, difference),
     formatClusterTable(style, clusters),
     formatList(style, describeInstallerChanges(clusters)),
+    formatSection(style, 'A virtual cluster that is not evaluated may need these objects:', [
+      ...new Set(difference.changedGaps.flatMap(({ lossNotes }) => lossNotes)),
+    ]),
     formatChangedSettings(style, clusters),
     formatSection(style, `${getUncheckedFieldsTitle()}:`, describeUncheckedFields(clusters)),
     formatSection(
@@ -175,19 +178,25 @@ function describeEncryptedChange(valueName: string): string {
 
 function describeInstallerChanges(clusters: readonly AffectedCluster[]): readonly string[] {
   return mergeClusterSentences(
-    clusters.map(({ label, installerReport }) => ({
+    clusters.map(({ label, objectNotes, installerReport }) => ({
       label,
-      texts: installerReport.changes.map(omitApplicationName).map(describeInstallerChange),
+      texts: [
+        ...objectNotes,
+        ...installerReport.changes.map(omitApplicationName).map(describeInstallerChange),
+      ],
     })),
   )
 }
 
 function describeUncheckedFields(clusters: readonly AffectedCluster[]): readonly string[] {
   return mergeClusterSentences(
-    clusters.map(({ label, installerReport, uncheckedVersionNotes = [] }) => ({
+    clusters.map(({ label, after, installerReport, uncheckedVersionNotes = [] }) => ({
       label,
       texts: [
         ...uncheckedVersionNotes,
+        ...(after?.wrapperInputs?.textsByFile.size
+          ? ['The objects that the templates of its wrapper chart create.']
+          : []),
         ...installerReport.uncheckedFields.map(omitApplicationName).map(describeUncheckedField),
       ],
     })),
@@ -227,6 +236,7 @@ function toRepositoriesJson(clusters: readonly AffectedCluster[], difference: Re
   const changedGapsJson = difference.changedGaps.map((changedGap) => ({
     ...toGapJson(changedGap.gap),
     changed: changedGap.changedFilePaths,
+    ...(changedGap.lossNotes.length > 0 && { notes: changedGap.lossNotes }),
   }))
   return {
     clusters: clusters.map(toClusterJson),
@@ -241,13 +251,8 @@ function toGapJson({ file, line, message }: Gap): object {
 }
 
 function toClusterJson(cluster: AffectedCluster): object {
-  const {
-    latestSnapshot,
-    changedEncryptedNames,
-    identityChanges,
-    notes,
-    uncheckedVersionNotes = [],
-  } = cluster
+  const { latestSnapshot, changedEncryptedNames, identityChanges, uncheckedVersionNotes = [] } = cluster
+  const notes = [...cluster.objectNotes, ...cluster.notes]
   return {
     name: latestSnapshot.name,
     label: cluster.label,
@@ -270,7 +275,13 @@ function toClusterJson(cluster: AffectedCluster): object {
 }
 
 /** Checks whether a single file defines both the virtual cluster and its change. */
-function isChangeInOneFile({ before, after, latestSnapshot, installerReport }: AffectedCluster): boolean {
+function isChangeInOneFile({
+  before,
+  after,
+  latestSnapshot,
+  lostFoundations,
+  installerReport,
+}: AffectedCluster): boolean {
   const isDefinedInSeveralFiles = before?.isDefinedInOneFile === false || after?.isDefinedInOneFile === false
   const isChangedInOtherFile = installerReport.changes.some(({ file, field }) => {
     // An owner is an object that applies the cluster's file, such as a Flux Kustomization. If the owner is
@@ -279,5 +290,6 @@ function isChangeInOneFile({ before, after, latestSnapshot, installerReport }: A
     const isOwnerReplaced = field === 'owner'
     return isOwnerReplaced || file !== latestSnapshot.file.name
   })
-  return !isDefinedInSeveralFiles && !isChangedInOtherFile
+  const losesObjectOfOtherFile = lostFoundations.some(({ file }) => file !== before?.filePath)
+  return !isDefinedInSeveralFiles && !isChangedInOtherFile && !losesObjectOfOtherFile
 }

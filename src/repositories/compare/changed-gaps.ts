@@ -1,5 +1,6 @@
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { ImportProblem } from '../import/import-problems.ts'
+import { createGapLossFinder, describeLostFoundation } from './lost-foundations.ts'
 import type { RepositorySnapshot } from './repository-snapshot.ts'
 
 // A "gap" is a part of a repository whose effect we do not know. When two snapshots of a repository are
@@ -13,8 +14,10 @@ import type { RepositorySnapshot } from './repository-snapshot.ts'
 export interface ChangedGap {
   /** Says which file has the gap, and why. */
   readonly gap: ImportProblem
-  /** The list is empty if the change only causes or ends the gap. */
+  /** The list is empty if the change only causes or ends the gap, or only has `lossNotes`. */
   readonly changedFilePaths: readonly string[]
+  /** Sentences that name the Namespaces and claims that leave. */
+  readonly lossNotes: readonly string[]
   readonly existsBefore: boolean
   readonly existsAfter: boolean
 }
@@ -23,21 +26,23 @@ export interface ChangedGap {
 interface GapRecord {
   readonly problem: ImportProblem
   readonly changedFilePaths: Set<string>
+  readonly lossNotes: Set<string>
   readonly snapshotsWithGap: Set<RepositorySnapshot>
 }
 
-/** Lists the gaps that only one of two snapshots has, and those with a file that changes. */
+/** Lists the gaps that only one of two snapshots has, and those whose files or objects change. */
 export function findChangedGaps(
   before: RepositorySnapshot,
   after: RepositorySnapshot,
 ): readonly ChangedGap[] {
   const changedGaps: ChangedGap[] = []
-  for (const { problem, changedFilePaths, snapshotsWithGap } of collectGaps(before, after)) {
+  for (const { problem, changedFilePaths, lossNotes, snapshotsWithGap } of collectGaps(before, after)) {
     const isInOneSnapshot = snapshotsWithGap.size === 1
-    if (!isInOneSnapshot && changedFilePaths.size === 0) continue
+    if (!isInOneSnapshot && changedFilePaths.size === 0 && lossNotes.size === 0) continue
     changedGaps.push({
       gap: problem,
       changedFilePaths: [...changedFilePaths],
+      lossNotes: [...lossNotes],
       existsBefore: snapshotsWithGap.has(before),
       existsAfter: snapshotsWithGap.has(after),
     })
@@ -47,15 +52,24 @@ export function findChangedGaps(
 
 function collectGaps(before: RepositorySnapshot, after: RepositorySnapshot): readonly GapRecord[] {
   const allChangedPaths = findChangedFilePaths(before, after)
+  const findLosses = createGapLossFinder({ oldSnapshot: before, newSnapshot: after })
   const gapsByKey = new Map<string, GapRecord>()
   // The new snapshot goes first, so that a gap in both snapshots is described as it is after the change.
   for (const snapshot of [after, before]) {
     for (const problem of snapshot.importProblems) {
       const key = formatGapKey(problem, snapshot)
-      const gap = gapsByKey.get(key) ?? { problem, changedFilePaths: new Set(), snapshotsWithGap: new Set() }
+      const gap = gapsByKey.get(key) ?? {
+        problem,
+        changedFilePaths: new Set(),
+        lossNotes: new Set(),
+        snapshotsWithGap: new Set(),
+      }
       gapsByKey.set(key, gap)
       gap.snapshotsWithGap.add(snapshot)
-      for (const file of [problem.file, ...(problem.affectedFiles ?? [])]) {
+      const files = [problem.file, ...(problem.affectedFiles ?? [])]
+      if (snapshot === before)
+        for (const loss of findLosses(files)) gap.lossNotes.add(describeLostFoundation(loss))
+      for (const file of files) {
         const filePath = snapshot.getRelativePath(file)
         if (allChangedPaths.has(filePath)) gap.changedFilePaths.add(filePath)
       }

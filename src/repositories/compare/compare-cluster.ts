@@ -3,8 +3,12 @@ import { compareInstallersInRepository } from '../fields/compare-installers.ts'
 import type { InstallerComparison } from '../fields/installer-comparison.ts'
 import { emptyInstallerReport, type InstallerReport } from '../fields/installer-report.ts'
 import { type IdentityChange, compareIdentities } from '../import/identity.ts'
-import type { ClusterSnapshot } from './repository-snapshot.ts'
+import type { Foundation } from '../trace/inventory.ts'
+import { describeLostFoundation, listLostFoundations } from './lost-foundations.ts'
+import type { ClusterSnapshot, SnapshotPair } from './repository-snapshot.ts'
+import { describeUnlistedRelease } from './unlisted.ts'
 import {
+  describeWrapperChanges,
   haveSameUnevaluatedCode,
   haveSameUnreadableSources,
   listChangedEncryptedNames,
@@ -25,6 +29,10 @@ export type UnknownReason =
   | 'references'
   // Something that we could not evaluate changes: a variable of its script, or a gap in its file.
   | 'inputs'
+  // Its file stays, but a root that we did not find probably no longer applies it.
+  | 'unlisted'
+  // The own templates of its wrapper chart change, or values that they read.
+  | 'wrapper'
 
 /** How a change of the repository affects one virtual cluster. */
 export interface ClusterChange {
@@ -41,8 +49,10 @@ export interface ClusterChange {
   readonly unknownReasons: readonly UnknownReason[]
   /** The consequences of its installer's fields for the change. */
   readonly installerReport: InstallerReport
-  /** Its Namespace is removed from Git, and nothing stops Flux or Argo CD from deleting it. */
-  readonly losesNamespace?: boolean
+  /** Its Namespace or claims that leave Git, if nothing stops Flux or Argo CD from deleting them. */
+  readonly lostFoundations: readonly Foundation[]
+  /** Sentences that name what leaves, and what changes in its wrapper chart. */
+  readonly objectNotes: readonly string[]
 }
 
 /** The ways in which gaps make the comparison of one virtual cluster uncertain. */
@@ -72,6 +82,7 @@ export function compareClusterSnapshots(
   after: ClusterSnapshot | null,
   uncertainty: GapUncertainty,
   predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
+  snapshots: SnapshotPair,
 ): readonly ClusterChange[] {
   if (!after) return [reportRemovedCluster(before, uncertainty)]
 
@@ -90,17 +101,21 @@ export function compareClusterSnapshots(
   // But a root that we did not find may have applied its HelmRelease or Application already.
   const mayHaveRun = before.identity.tool === 'flux' || before.identity.tool === 'argo-cd'
   const identityChanges = compareIdentities(before.identity, after.identity)
+  const losses = {
+    lostFoundations: listLostFoundations(before, after, snapshots),
+    unlistedNote: describeUnlistedRelease(before, after, snapshots),
+  }
   const mayBeUpdate =
     mayHaveRun &&
     identityChanges.length === 0 &&
-    (!haveSameSettings(before, after) || isNamespacePruned(before, after))
+    (!haveSameSettings(before, after) || losses.lostFoundations.length > 0 || losses.unlistedNote !== null)
   if (gainsInstaller && !mayBeUpdate) return [reportAddedCluster(after, uncertainty)]
 
   // 3. With another name, namespace or host cluster, the installer creates a different release.
   if (identityChanges.length > 0) return reportReplacement(before, after, identityChanges)
 
   // 4. The release stays, and may be updated.
-  const update = reportUpdate(before, after, uncertainty, predictOwnerLoss)
+  const update = reportUpdate(before, after, uncertainty, predictOwnerLoss, losses)
   return update ? [update] : []
 }
 
@@ -148,6 +163,8 @@ function createEmptyChange(latestSnapshot: ClusterSnapshot): ClusterChange {
     changedEncryptedNames: [],
     identityChanges: [],
     unknownReasons: [],
+    lostFoundations: [],
+    objectNotes: [],
     installerReport: emptyInstallerReport,
     latestSnapshot,
   }
@@ -163,21 +180,30 @@ function reportUpdate(
   after: ClusterSnapshot,
   { hasChangedGapInFile }: GapUncertainty,
   predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
+  {
+    lostFoundations,
+    unlistedNote,
+  }: Pick<ClusterChange, 'lostFoundations'> & { readonly unlistedNote: string | null },
 ): ClusterChange | null {
   const hasSameSettings = haveSameSettings(before, after)
   const changedEncryptedNames = listChangedEncryptedNames(before, after)
+  const wrapperNotes = describeWrapperChanges(before, after)
 
   const unknownReasons: UnknownReason[] = []
+  if (unlistedNote !== null) unknownReasons.push('unlisted')
+  if (wrapperNotes.length > 0) unknownReasons.push('wrapper')
   if (changedEncryptedNames.length > 0) unknownReasons.push('encrypted')
   if (!haveSameUnreadableSources(before, after)) unknownReasons.push('references')
   // The file has changed in a part that we cannot evaluate, although the evaluated settings are the same.
   const hasChangeOnlyInGap = hasSameSettings && hasChangedGapInFile
   if (hasChangeOnlyInGap || !haveSameUnevaluatedCode(before, after)) unknownReasons.push('inputs')
 
-  const losesNamespace = isNamespacePruned(before, after)
   const installerReport = compareInstallersInRepository(before, after, predictOwnerLoss)
   const isUnchanged =
-    hasSameSettings && unknownReasons.length === 0 && !losesNamespace && installerReport.changes.length === 0
+    hasSameSettings &&
+    unknownReasons.length === 0 &&
+    lostFoundations.length === 0 &&
+    installerReport.changes.length === 0
   if (isUnchanged) return null
 
   if (isIncomplete(after)) unknownReasons.push('new-state')
@@ -188,18 +214,8 @@ function reportUpdate(
     changedEncryptedNames,
     identityChanges: [],
     installerReport,
-    losesNamespace,
+    lostFoundations,
+    objectNotes: [unlistedNote ?? [], lostFoundations.map(describeLostFoundation), wrapperNotes].flat(),
     unknownReasons,
   }
-}
-
-/**
- * Checks whether the cluster's Namespace is removed from Git, and Flux or Argo CD will therefore delete it.
- */
-function isNamespacePruned(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
-  // `isNamespacePrunable` has three values:
-  // - true: the Namespace is in Git, and removing it there would delete it.
-  // - false: the Namespace is in Git, but removing it there would not delete it.
-  // - undefined: the Namespace is not in Git.
-  return before.isNamespacePrunable === true && after.isNamespacePrunable === undefined
 }

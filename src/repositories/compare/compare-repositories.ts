@@ -18,6 +18,7 @@ import {
   createRepositorySnapshot,
   type RepositorySnapshot,
   type RepositoryVersion,
+  type SnapshotPair,
 } from './repository-snapshot.ts'
 
 // Compares the virtual clusters in two versions of a repository, such as the base and the head of a pull
@@ -47,9 +48,7 @@ export interface RepositoryDifference {
   readonly changedGaps: readonly ChangedGap[]
 }
 
-interface SnapshotPair {
-  readonly oldSnapshot: RepositorySnapshot
-  readonly newSnapshot: RepositorySnapshot
+interface SnapshotsWithGaps extends SnapshotPair {
   /** Only changed gaps matter: an unchanged gap hides the same clusters in both snapshots. */
   readonly changedGaps: readonly ChangedGap[]
 }
@@ -99,7 +98,7 @@ export async function compareRepositories(
  * Compares each old cluster with its successor, the same cluster in the new snapshot. Then adds the clusters
  * that are new.
  */
-function compareAllClusters(snapshots: SnapshotPair): {
+function compareAllClusters(snapshots: SnapshotsWithGaps): {
   readonly changes: readonly ClusterChange[]
   readonly unchangedClusters: readonly ClusterSnapshot[]
 } {
@@ -127,7 +126,7 @@ function compareAllClusters(snapshots: SnapshotPair): {
  */
 function isWrapperTakenIntoUse(
   cluster: ClusterSnapshot,
-  { oldSnapshot, newSnapshot }: SnapshotPair,
+  { oldSnapshot, newSnapshot }: SnapshotsWithGaps,
 ): boolean {
   if (!isChartYamlFilePath(cluster.filePath)) return false
   const filePaths = cluster.evaluatedFilePaths
@@ -142,7 +141,7 @@ function isWrapperTakenIntoUse(
 function compareWithSuccessor(
   cluster: ClusterSnapshot,
   successor: ClusterSnapshot | null,
-  snapshots: SnapshotPair,
+  snapshots: SnapshotsWithGaps,
 ): readonly ClusterChange[] {
   // The header comment of a values file may state an outdated chart version, which is not a real downgrade.
   const correctedSuccessor = preventDowngradeByHeader(cluster, successor)
@@ -154,13 +153,14 @@ function compareWithSuccessor(
     correctedSuccessor,
     findGapUncertainty(cluster, snapshots),
     predictMoveFromOwner,
+    snapshots,
   )
 }
 
 /** Works out whether a cluster that seems to be added or removed may only be hidden in a gap or a loop. */
 function findGapUncertainty(
   cluster: ClusterSnapshot,
-  { oldSnapshot, newSnapshot, changedGaps }: SnapshotPair,
+  { oldSnapshot, newSnapshot, changedGaps }: SnapshotsWithGaps,
 ): GapUncertainty {
   const isInFileOfCluster = (gap: ChangedGap): boolean => {
     const snapshotWithGap = gap.existsAfter ? newSnapshot : oldSnapshot

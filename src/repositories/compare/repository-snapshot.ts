@@ -14,7 +14,9 @@ import type { ImportProblem } from '../import/import-problems.ts'
 import { importClustersInBatches } from '../import/import-clusters.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../import/imported-cluster.ts'
 import { type UnevaluatedInputs, listUnevaluatedInputs } from './unevaluated-inputs.ts'
-import { isNamespaceObjectPrunable, mapNamespacesToPrunability } from '../fields/pruning.ts'
+import { evaluateFiles } from '../import/evaluate-files.ts'
+import type { Foundation } from '../trace/inventory.ts'
+import type { InstallationRoute, WrapperInputs } from '../trace/traced-cluster.ts'
 import { toMinor } from '../../core/text/formats/minor.ts'
 
 // Evaluates one version of a repository, such as the base of a pull request, into a snapshot. Two snapshots
@@ -44,11 +46,9 @@ export interface ClusterSnapshot {
   readonly namespace: string | null
   /** The names by which the installer tells this release from others, such as the name of a HelmRelease. */
   readonly identity: ReleaseIdentity
-  /**
-   * Whether removing the cluster's Namespace object from Git would delete the namespace. Undefined if we know
-   * of no such object in Git.
-   */
-  readonly isNamespacePrunable: boolean | undefined
+  /** Set if Flux, Argo CD or Kustomize installs the cluster. */
+  readonly route?: InstallationRoute | undefined
+  readonly wrapperInputs?: WrapperInputs | undefined
   /**
    * The Flux and Argo CD objects that install the cluster. The first is its HelmRelease or Application, and
    * each further object applies the one before.
@@ -83,9 +83,18 @@ export interface ClusterSnapshot {
 export interface RepositorySnapshot {
   readonly clusters: readonly ClusterSnapshot[]
   readonly importProblems: readonly ImportProblem[]
+  /** Whether any part is not evaluated, even one that seems to have nothing to do with vCluster. */
+  readonly hasGaps: boolean
+  readonly foundations: readonly Foundation[]
+  readonly rootKustomizations: ReadonlySet<string>
   /** The files by their relative path. */
   readonly filesByPath: ReadonlyMap<string, NamedFile>
   readonly getRelativePath: (file: NamedFile) => string
+}
+
+export interface SnapshotPair {
+  readonly oldSnapshot: RepositorySnapshot
+  readonly newSnapshot: RepositorySnapshot
 }
 
 /** What the snapshots of all clusters need to know about their repository. */
@@ -93,7 +102,8 @@ interface RepositoryContext {
   readonly files: readonly NamedFile[]
   readonly getRelativePath: (file: NamedFile) => string
   readonly unevaluatedInputs: readonly UnevaluatedInputs[]
-  readonly isPrunableByNamespace: ReadonlyMap<string, boolean>
+  /** Converts a path that starts at the root which the evaluation has detected. */
+  readonly toRelativePath: (filePath: string) => string
 }
 
 export async function createRepositorySnapshot({
@@ -105,8 +115,10 @@ export async function createRepositorySnapshot({
     const filePath = toNormalizedPath(name)
     return filePath.startsWith(folderPrefix) ? filePath.slice(folderPrefix.length) : filePath
   }
+  const repository = evaluateFiles(files)
+  const toRelativePath = (filePath: string): string => getRelativePath(repository.getFile(filePath))
   const batches = []
-  for await (const batch of importClustersInBatches(files)) batches.push(batch)
+  for await (const batch of importClustersInBatches(files, repository)) batches.push(batch)
   const clusters = batches.flatMap((batch) => batch.clusters)
   const importProblems = batches
     .flatMap((batch) => batch.importProblems)
@@ -117,9 +129,17 @@ export async function createRepositorySnapshot({
     files,
     getRelativePath,
     unevaluatedInputs: listUnevaluatedInputs(textsByFilePath),
-    isPrunableByNamespace: mapNamespacesToPrunability(files.map(({ text }) => text)),
+    toRelativePath,
   }
+  const { foundations, rootKustomizations } = repository.takeInventory()
   return {
+    hasGaps: repository.relevantGaps.length + repository.unrelatedGapCount > 0,
+    foundations: foundations.map((foundation) => ({
+      ...foundation,
+      file: toRelativePath(foundation.file),
+      route: { ...foundation.route, entryFile: toRelativePath(foundation.route.entryFile) },
+    })),
+    rootKustomizations: new Set(rootKustomizations.map(toRelativePath)),
     clusters: clusters.map((cluster) => createClusterSnapshot(cluster, context)),
     importProblems,
     filesByPath: new Map(files.map((file) => [getRelativePath(file), file])),
@@ -146,7 +166,6 @@ function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryCont
     importedRelease,
     isInstallerFound,
     definition: findInstallerInRepository(cluster, context.files),
-    isNamespacePrunable: isNamespacePrunable(cluster, context),
     unevaluatedInputs: selectUnevaluatedInputs(cluster, context),
   }
 }
@@ -154,26 +173,27 @@ function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryCont
 /** The facts that are computed differently for a traced cluster and for a cluster from a single file. */
 type SourceDependentFacts = Omit<
   ClusterSnapshot,
-  | 'file'
-  | 'filePath'
-  | 'importedRelease'
-  | 'isInstallerFound'
-  | 'definition'
-  | 'isNamespacePrunable'
-  | 'unevaluatedInputs'
+  'file' | 'filePath' | 'importedRelease' | 'isInstallerFound' | 'definition' | 'unevaluatedInputs'
 >
 
 function getTracedFacts(
   cluster: TracedClusterWithFiles,
-  { getRelativePath }: RepositoryContext,
+  { toRelativePath }: RepositoryContext,
 ): SourceDependentFacts {
-  const { name, namespace, installerObject, unreadableValues, gitOpsOwners = [] } = cluster
-  const toRelativePath = (filePath: string): string => getRelativePath(cluster.getFile(filePath))
+  const { name, namespace, installerObject, unreadableValues, route, gitOpsOwners = [] } = cluster
+  const wrapperInputs = cluster.wrapperChart?.readOwnInputs()
   const sourceFilePaths = new Set(listClusterFilePaths(cluster))
   return {
     name: name.value,
     namespace: namespace?.value ?? null,
     comparisonKey: getComparisonKey(cluster),
+    route: route && { ...route, entryFile: toRelativePath(route.entryFile) },
+    wrapperInputs: wrapperInputs && {
+      ...wrapperInputs,
+      textsByFile: new Map(
+        [...wrapperInputs.textsByFile].map(([file, text]) => [toRelativePath(file), text]),
+      ),
+    },
     identity: {
       tool: cluster.tool,
       name: name.value,
@@ -219,30 +239,6 @@ function getSingleFileFacts(
     unreadableValueNames: new Set(),
     evaluatedFilePaths: [],
   }
-}
-
-/**
- * Checks whether removing the cluster's Namespace object from Git would delete the namespace. Returns
- * undefined if we know of no such object in Git.
- */
-function isNamespacePrunable(cluster: ImportedCluster, context: RepositoryContext): boolean | undefined {
-  const tracedNamespaceObject = cluster.tracedCluster?.namespaceObject
-  if (tracedNamespaceObject) return isNamespaceObjectPrunable(tracedNamespaceObject)
-
-  const namespace = cluster.importedRelease.release.namespace ?? ''
-  return mayFluxApplyAnyFile(cluster) ? context.isPrunableByNamespace.get(namespace) : undefined
-}
-
-/**
- * Checks whether Flux installs the cluster, but we have not found the Kustomization that says which files
- * Flux applies. A Namespace object in any file of the repository then counts as applied.
- */
-function mayFluxApplyAnyFile({ importedRelease, tracedCluster }: ImportedCluster): boolean {
-  const isInstalledByFlux = importedRelease.installer?.tool === 'flux'
-  const owners = tracedCluster?.gitOpsOwners ?? []
-  // The first owner is the HelmRelease itself.
-  const isKustomizationKnown = owners.length > 1
-  return isInstalledByFlux && !isKustomizationKnown
 }
 
 /**

@@ -1,5 +1,6 @@
 import { isSameJson } from '../../core/text/values/tree.ts'
 import type { ClusterSnapshot } from './repository-snapshot.ts'
+import { getBaseName } from '../../core/text/basics.ts'
 
 // Finds changes in the parts of a virtual cluster whose values we cannot read: encrypted values, sources such
 // as Secrets, and code that we cannot run. We can tell that such a part has changed, but not with what
@@ -56,4 +57,44 @@ function listUnevaluatedCode(
       // A change of an evaluated file already shows in the values, so such files are left out here.
       unevaluatedFiles: mentionedFiles.filter(([filePath]) => !evaluatedFilePaths.has(filePath)),
     }))
+}
+
+/** Names the changed templates of a wrapper chart, and the changed values that they may read. */
+export function describeWrapperChanges(before: ClusterSnapshot, after: ClusterSnapshot): readonly string[] {
+  const oldTexts = before.wrapperInputs?.textsByFile ?? new Map<string, string>()
+  const newTexts = after.wrapperInputs?.textsByFile ?? new Map<string, string>()
+  const changedFiles = new Set([
+    ...listFilesWithOtherText(oldTexts, newTexts),
+    ...listFilesWithOtherText(newTexts, oldTexts),
+  ])
+  const sentences = [...changedFiles].map((file) => {
+    if (!oldTexts.has(file)) return `${file} is added to the wrapper chart.`
+    return newTexts.has(file)
+      ? `${file} of the wrapper chart changes.`
+      : `${file} is removed from the wrapper chart.`
+  })
+
+  const oldValues = before.wrapperInputs?.valuesByPath
+  const newValues = after.wrapperInputs?.valuesByPath
+  if (!oldValues || !newValues) return sentences
+  for (const path of new Set([...oldValues.keys(), ...newValues.keys()])) {
+    // A changed template may start or stop reading a value that stays the same.
+    const isComparable = changedFiles.size === 0 || (oldValues.has(path) && newValues.has(path))
+    if (isComparable && !isSameJson(oldValues.get(path) ?? null, newValues.get(path) ?? null))
+      sentences.push(`${path} changes, and the templates of the wrapper chart may read it.`)
+  }
+  return sentences
+}
+
+/** Ignores the paths, so that a template may move. Helm does not render one whose name starts with `_`. */
+function listFilesWithOtherText(
+  texts: ReadonlyMap<string, string>,
+  otherTexts: ReadonlyMap<string, string>,
+): readonly string[] {
+  const otherKeys = new Set([...otherTexts].map(formatTemplateKey))
+  return [...texts].filter((entry) => !otherKeys.has(formatTemplateKey(entry))).map(([file]) => file)
+}
+
+function formatTemplateKey([file, text]: readonly [string, string]): string {
+  return `${getBaseName(file).startsWith('_')} ${text}`
 }

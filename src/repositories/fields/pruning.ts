@@ -1,6 +1,5 @@
-import { createJsonFieldReader, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
-import { read } from '../../core/text/values/tree.ts'
-import type { TracedCluster, GitOpsOwner } from '../trace/traced-cluster.ts'
+import type { Foundation } from '../trace/inventory.ts'
+import type { GitOpsOwner } from '../trace/traced-cluster.ts'
 
 // Decides whether Flux or Argo CD deletes ("prunes") an object that is removed from Git. The owner of an
 // object is what applies the object. For example, a Kustomization is the owner of a HelmRelease in its
@@ -59,9 +58,6 @@ const protectiveEntriesByOwnerKind: Partial<Record<GitOpsOwner['kind'], readonly
   HelmRelease: [{ key: 'helm.sh/resource-policy', value: 'keep' }],
 }
 
-/** Matches `kind: Namespace` in YAML or JSON. Files without a match need not be parsed. */
-const namespaceKindPattern = /\bkind["']?:\s*["']?Namespace\b/
-
 /** Finds an annotation or label that protects an object from being deleted by its owner. */
 export function findObstacleInMetadata(
   object: GitOpsOwner,
@@ -77,7 +73,7 @@ export function findObstacleInMetadata(
 
 function readProtection(
   object: ObjectWithFields,
-  owner: GitOpsOwner,
+  owner: Pick<GitOpsOwner, 'kind'>,
   trigger: DeletionTrigger,
 ): Protection | null {
   if (owner.kind === 'Application') {
@@ -158,40 +154,16 @@ export function findObstacleToPruning(owner: GitOpsOwner): RemovalOutcome | null
 }
 
 /**
- * Checks whether a Namespace would be deleted if it were removed from Git. A deletion that needs a manual
- * sync or confirmation counts too.
+ * Checks whether a Namespace or claim would be deleted if it were removed from Git. A deletion that needs a
+ * manual sync or confirmation counts too.
+ * @param assumedOwnerKind stands in for an unknown owner, which is assumed to prune
  */
-export function isNamespaceObjectPrunable(
-  namespaceObject: NonNullable<TracedCluster['namespaceObject']>,
-): boolean {
-  const { owner } = namespaceObject
-  const isProtected = readProtection(namespaceObject, owner, 'Prune')?.kind === 'kept'
-  const isPruningOff = findObstacleToPruning(owner)?.kind === 'kept'
+export function isFoundationPrunable(foundation: Foundation, assumedOwnerKind: GitOpsOwner['kind']): boolean {
+  const { owner } = foundation
+  const isProtected =
+    readProtection(foundation, owner ?? { kind: assumedOwnerKind }, 'Prune')?.kind === 'kept'
+  const isPruningOff = owner !== undefined && findObstacleToPruning(owner)?.kind === 'kept'
   return !isProtected && !isPruningOff
-}
-
-/**
- * Returns, for the name of each Namespace in the files, whether the Namespace would be deleted if it were
- * removed from Git. The owner is unknown, so we assume a Kustomization that prunes.
- */
-export function mapNamespacesToPrunability(fileTexts: readonly string[]): ReadonlyMap<string, boolean> {
-  const owner: GitOpsOwner = {
-    kind: 'Kustomization',
-    name: '',
-    namespace: '',
-    file: '',
-    fields: createJsonFieldReader({ spec: { prune: true } }),
-  }
-  const namespaceObjects = fileTexts
-    .filter((text) => namespaceKindPattern.test(text))
-    .flatMap((text) => parseKubernetesObjects(text))
-    .filter(({ kind }) => kind === 'Namespace')
-  const isPrunableByName = new Map<string, boolean>()
-  for (const object of namespaceObjects) {
-    const name = read.scalarAsString(object, ['metadata', 'name'])
-    isPrunableByName.set(name, isNamespaceObjectPrunable({ fields: createJsonFieldReader(object), owner }))
-  }
-  return isPrunableByName
 }
 
 /** Returns a scalar field as text, which is empty if the field is missing. */

@@ -56,8 +56,11 @@ const emptyBatch: ImportBatch = {
  * Finds the virtual clusters in `files`, and yields small batches so that the page can respond: first the
  * problems, then one batch for each cluster, and finally the outcome of each file.
  */
-export async function* importClustersInBatches(files: readonly NamedFile[]): AsyncGenerator<ImportBatch> {
-  const repository = evaluateFiles(files)
+export async function* importClustersInBatches(
+  files: readonly NamedFile[],
+  evaluatedFiles?: RepositoryWithFiles,
+): AsyncGenerator<ImportBatch> {
+  const repository = evaluatedFiles ?? evaluateFiles(files)
   const singleFiles = await importSingleFiles(files, repository)
   const clustersToImport = listClustersToImport(repository, singleFiles.clusters)
   const labels = createUniqueLabels(clustersToImport.map(({ labelParts }) => labelParts))

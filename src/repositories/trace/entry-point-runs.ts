@@ -1,7 +1,7 @@
 import { type EntryPoint, findEntryPoints } from './entry-points.ts'
 import { type ApplyResult, simulateApply } from './simulate-apply.ts'
 import { type Repository, TooMuchWorkError } from './repository.ts'
-import type { RepositoryGap } from './traced-cluster.ts'
+import type { InstallationRoute, RepositoryGap } from './traced-cluster.ts'
 import type { TracedMap } from './traced.ts'
 
 // An entry point is a folder or file at which an installation may start, such as the bootstrap folder of Flux
@@ -111,6 +111,17 @@ function runEntryPoint(entryPoint: EntryPoint, repository: Repository): EntryPoi
 /** Matches the line number at the end of a source ID such as `clusters/prod/sync.yaml:12`. */
 const lineNumberSuffixPattern = /:\d+$/
 
+export function getInstallationRoute(
+  { entryPoint }: EntryPointRun,
+  hostClusterId: string,
+): InstallationRoute {
+  return {
+    entryFile: (entryPoint.sourceIds[0] ?? '').replace(lineNumberSuffixPattern, ''),
+    isFluxRoot: entryPoint.kind === 'flux-bootstrap' || entryPoint.kind === 'flux-self-applying',
+    hostClusterId,
+  }
+}
+
 /** Creates a run that installs nothing, and has a gap for each source of the entry point. */
 function createAbortedRun(entryPoint: EntryPoint, reason: string): EntryPointRun {
   const gaps = entryPoint.sourceIds.map((sourceId): RepositoryGap => ({
@@ -124,6 +135,7 @@ function createAbortedRun(entryPoint: EntryPoint, reason: string): EntryPointRun
     installations: [],
     installedSourceIds: new Set(),
     nestedInstallers: [],
+    appliedGroups: [],
     gaps,
   }
 }

@@ -1,6 +1,6 @@
 import { isArgoObject } from './argo/index.ts'
 import { findClustersOfAllWrapperCharts } from './argo/wrapper-charts.ts'
-import { type EntryPointRun, runIndependentEntryPoints } from './entry-point-runs.ts'
+import { type EntryPointRun, getInstallationRoute, runIndependentEntryPoints } from './entry-point-runs.ts'
 import { doesRunSelectWhatIsInstalled, guessEntryPointUsage } from './entry-point-usage.ts'
 import { type ClusterInstallation, isInstallerObject } from './simulate-apply.ts'
 import type { Repository } from './repository.ts'
@@ -16,6 +16,7 @@ import { toPlainJson, type TracedMap } from './traced.ts'
 // An "installer" is an object that installs other things, such as an Argo CD Application.
 
 export interface RepositoryClusters {
+  readonly runs: readonly EntryPointRun[]
   readonly clusters: readonly TracedCluster[]
   /**
    * The clusters that nothing seems to install, although the repository installs others. They may be
@@ -48,6 +49,7 @@ export function findRepositoryClusters(repository: Repository): RepositoryCluste
   else leftoverClusters = [...leftoverClusters, ...wrapperChartClusters]
 
   return {
+    runs,
     clusters: installedClusters,
     unreferencedClusters: omitClustersInstalledByArgo(leftoverClusters, installedClusters),
     appliedFiles: listAppliedFiles(runs),
@@ -71,7 +73,11 @@ function collectClusters(runs: readonly EntryPointRun[]): readonly TracedCluster
         if (applicationsOfEarlierRuns.has(application)) continue
         applicationsOfThisRun.push(application)
       }
-      clusters.push({ ...installation.cluster, comparisonKey: formatComparisonKey(installation, run) })
+      clusters.push({
+        ...installation.cluster,
+        comparisonKey: formatComparisonKey(installation, run),
+        route: getInstallationRoute(run, installation.hostClusterId),
+      })
     }
     for (const application of applicationsOfThisRun) applicationsOfEarlierRuns.add(application)
   }

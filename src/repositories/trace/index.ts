@@ -8,6 +8,7 @@ import { createCoverageCheck, platformClusterApiOrK3sPattern } from './covered-f
 import { findRepositoryClusters } from './find-clusters.ts'
 import { listClusterFilePaths, type TracedCluster, type RepositoryGap } from './traced-cluster.ts'
 import { findRelevantGaps } from './gaps.ts'
+import { type RepositoryInventory, takeRepositoryInventory } from './inventory.ts'
 import { isChartYamlFilePath } from './referenced-paths.ts'
 import { isTemplateFile, openRepository, type Repository } from './repository.ts'
 import type { TracedMap } from './traced.ts'
@@ -49,6 +50,7 @@ export interface EvaluatedRepository {
   /** The gaps that can hide or change a virtual cluster. */
   readonly relevantGaps: readonly RepositoryGap[]
   readonly unrelatedGapCount: number
+  readonly takeInventory: () => RepositoryInventory
   /** Whether a relevant gap uses a file, so that we cannot tell what effect the file has. */
   readonly isFileUsedByRelevantGap: (path: string) => boolean
   /**
@@ -85,7 +87,7 @@ export function evaluateRepository(
   skippedFiles?: ReadonlyMap<string, SkippedPathOrLink>,
 ): EvaluatedRepository {
   const repository = openRepository(files, skippedFiles)
-  const { clusters, unreferencedClusters, appliedFiles, definesWhatIsInstalled } =
+  const { runs, clusters, unreferencedClusters, appliedFiles, definesWhatIsInstalled } =
     findRepositoryClusters(repository)
   // This adds gaps to `repository`, so it must come before `findRelevantGaps`.
   reportTemplateGaps(repository)
@@ -98,6 +100,7 @@ export function evaluateRepository(
     unreferencedClusters: assignDistinctFiles(unreferencedClusters),
     relevantGaps,
     unrelatedGapCount: repository.gaps.length - relevantGaps.length,
+    takeInventory: () => takeRepositoryInventory(repository, runs),
     isFileUsedByRelevantGap: (path) => filesUsedByGaps.has(path),
     isChartYamlOfVcluster: (path) =>
       isChartYamlFilePath(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,

@@ -7,11 +7,9 @@ import {
   listTaskAndAncestors,
   listTaskOwnerObjects,
 } from './installer-tasks.ts'
-import { addClusterOwners, describeGitOpsOwners } from './ownership.ts'
-import { metadataNamePath } from './repository.ts'
+import { addClusterOwners } from './ownership.ts'
 import type { TracedObjectWithSources, TracedCluster } from './traced-cluster.ts'
-import { createTracedFieldReader } from './traced-fields.ts'
-import { getStringOrEmpty, type TracedMap } from './traced.ts'
+import type { TracedMap } from './traced.ts'
 
 // Remembers who has applied what during the simulation of `kubectl apply`, and adds that to the virtual
 // clusters.
@@ -31,7 +29,6 @@ export class OwnerRecords {
    * Kustomizations apply the same folder.
    */
   private readonly appliersByTaskKey = new Map<string, TracedMap[]>()
-  private readonly namespaceByHostAndName = new Map<string, TracedCluster['namespaceObject']>()
 
   constructor(getObjectStore: (hostClusterId: string) => ObjectStore) {
     this.getObjectStore = getObjectStore
@@ -43,26 +40,6 @@ export class OwnerRecords {
     const appliers = this.appliersByTaskKey.get(taskKey) ?? []
     appliers.push(findGeneratedApplication(parent) ?? parent.object)
     this.appliersByTaskKey.set(taskKey, appliers)
-  }
-
-  /** Records a Namespace that the task `parent` has applied, if Flux or Argo CD owns that Namespace. */
-  recordNamespace(namespace: TracedMap, hostClusterId: string, parent: InstallerTask): void {
-    const [nearestOwner] = describeGitOpsOwners(listTaskOwnerObjects(parent))
-    if (!nearestOwner) return
-    const name = getStringOrEmpty(namespace, metadataNamePath)
-    this.namespaceByHostAndName.set(`${hostClusterId}/${name}`, {
-      fields: createTracedFieldReader(namespace),
-      owner: nearestOwner,
-    })
-  }
-
-  /**
-   * Returns the virtual cluster with its recorded Namespace. Call this after all tasks, because any task may
-   * apply the Namespace.
-   */
-  withNamespaceObject(cluster: TracedCluster, hostClusterId: string): TracedCluster {
-    const namespaceObject = this.namespaceByHostAndName.get(`${hostClusterId}/${cluster.namespace?.value}`)
-    return { ...cluster, namespaceObject }
   }
 
   /**

@@ -16,7 +16,6 @@ import { TaskScheduler } from './task-scheduler.ts'
 import {
   formatFileLine,
   setInTracedMap,
-  getStringOrEmpty,
   getTracedString,
   type TracedMap,
   type TracedString,
@@ -43,6 +42,14 @@ export interface ApplyResult {
   readonly installedSourceIds: ReadonlySet<string>
   /** The releases, Applications and Flux Kustomizations that other installers create. */
   readonly nestedInstallers: readonly TracedMap[]
+  readonly appliedGroups: readonly AppliedGroup[]
+}
+
+/** Objects that are applied together. They are listed on demand, because that may render a chart. */
+interface AppliedGroup {
+  readonly listObjects: () => readonly TracedMap[]
+  readonly hostClusterId: string
+  readonly parent: InstallerTask | null
 }
 
 /** Records where a virtual cluster is installed, and by which objects. */
@@ -105,6 +112,7 @@ class ApplySimulation {
 
   private readonly installations: ClusterInstallation[] = []
   private readonly nestedInstallers: TracedMap[] = []
+  private readonly appliedGroups: AppliedGroup[] = []
   /** The paths of the installed files and charts. The `evaluate…` functions get this set, and add to it. */
   private readonly installedPaths = new Set<string>()
   /** The `FILE:LINE` of each Flux Kustomization that has run. */
@@ -123,9 +131,10 @@ class ApplySimulation {
    */
   applyObjects(objects: readonly TracedMap[], hostClusterId: string, parent: InstallerTask | null): void {
     this.repository.chargeWorkBudget(objects.length)
+    this.appliedGroups.push({ listObjects: () => objects, hostClusterId, parent })
     for (const object of objects) {
       if (isInstallerObject(object)) this.queueInstaller({ object, hostClusterId, parent })
-      else this.storeObject(object, hostClusterId, parent)
+      else this.getObjectStore(hostClusterId).add(object)
     }
   }
 
@@ -139,14 +148,6 @@ class ApplySimulation {
     this.scheduler.queueTask(task)
   }
 
-  /** Stores an object to which installers may refer, such as a ConfigMap with values. */
-  private storeObject(object: TracedMap, hostClusterId: string, parent: InstallerTask | null): void {
-    this.getObjectStore(hostClusterId).add(object)
-    if (parent && getStringOrEmpty(object, ['kind']) === 'Namespace') {
-      this.ownerRecords.recordNamespace(object, hostClusterId, parent)
-    }
-  }
-
   /** Runs the waiting tasks in batches, until none are left. */
   runAllTasks(): void {
     for (let batch = this.scheduler.takeNextBatch(); batch; batch = this.scheduler.takeNextBatch()) {
@@ -156,10 +157,8 @@ class ApplySimulation {
 
   getResult(): ApplyResult {
     return {
-      installations: this.installations.map((installation) => ({
-        ...installation,
-        cluster: this.ownerRecords.withNamespaceObject(installation.cluster, installation.hostClusterId),
-      })),
+      installations: this.installations,
+      appliedGroups: this.appliedGroups,
       installedSourceIds: new Set([...this.installedPaths, ...this.kustomizationFileLines]),
       nestedInstallers: this.nestedInstallers,
     }
@@ -243,8 +242,10 @@ class ApplySimulation {
         rootInstaller: rootTask.object,
       })
     }
-    const objects = content.objects.map((object) => applyDefaultNamespace(object, defaultNamespace))
-    this.applyObjects(objects, hostClusterId, task)
+    const addNamespace = (object: TracedMap): TracedMap => applyDefaultNamespace(object, defaultNamespace)
+    this.applyObjects(content.objects.map(addNamespace), hostClusterId, task)
+    const listObjects = (): readonly TracedMap[] => content.renderFoundations?.().map(addNamespace) ?? []
+    this.appliedGroups.push({ listObjects, hostClusterId, parent: task })
   }
 }
 

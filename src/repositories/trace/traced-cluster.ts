@@ -42,6 +42,23 @@ export interface TracedObjectWithSources {
   readonly appliedBy?: readonly TracedMap[] | undefined
 }
 
+/** Where the installation of an object starts, and to which host cluster it leads. */
+export interface InstallationRoute {
+  /** The first file of the entry point, which nothing else in the repository applies. */
+  readonly entryFile: string
+  /** Whether Flux applies the entry point itself, which then stands for a whole host cluster. */
+  readonly isFluxRoot: boolean
+  readonly hostClusterId: string
+}
+
+/** What determines the objects that a wrapper chart installs beside vCluster. */
+export interface WrapperInputs {
+  /** Its templates without comments, and the files that they may read. */
+  readonly textsByFile: ReadonlyMap<string, string>
+  /** The values that the templates may read, by dotted path. */
+  readonly valuesByPath: ReadonlyMap<string, Json | undefined>
+}
+
 /** The Terraform block or Helmfile entry of a release. */
 interface InstallingBlock {
   readonly definition: ReleaseDefinition
@@ -82,7 +99,9 @@ export interface TracedCluster {
    * Set if vCluster is a dependency of a chart in the repository. Its values are then below `key`, such as
    * `vcluster`. `valuesFile` is the values.yaml of that chart, which need not exist.
    */
-  readonly wrapperChart?: { readonly key: Path; readonly valuesFile: string } | undefined
+  readonly wrapperChart?:
+    | { readonly key: Path; readonly valuesFile: string; readonly readOwnInputs: () => WrapperInputs }
+    | undefined
   /**
    * True if a script or Helmfile passes more than values files to Helm. A Helm command that the wizard prints
    * would then not do the same.
@@ -121,8 +140,7 @@ export interface TracedCluster {
   readonly gitOpsOwners?: readonly GitOpsOwner[]
   /** The same chain, in full. */
   readonly tracedOwners?: readonly TracedObjectWithSources[]
-  /** The Namespace object of the cluster, if one of the objects in the repository applies that Namespace. */
-  readonly namespaceObject?: { readonly fields: ObjectFieldReader; readonly owner: GitOpsOwner } | undefined
+  readonly route?: InstallationRoute
   /**
    * The `postRenderers` of a HelmRelease, if it has any. They change the rendered objects, and are not
    * evaluated.
@@ -136,6 +154,8 @@ export interface TracedCluster {
 export interface InstalledContent {
   readonly clusters: readonly TracedCluster[]
   readonly objects: readonly TracedMap[]
+  /** Renders the Namespaces and claims of charts whose objects are not in `objects`. */
+  readonly renderFoundations?: () => readonly TracedMap[]
 }
 
 export const nothingInstalled: InstalledContent = { clusters: [], objects: [] }

@@ -1,6 +1,6 @@
 import type { Path } from '../../text/json.ts'
 import { isSameJson } from '../../text/values/tree.ts'
-import { type ChangeEffect, namespacePrunedEffect } from './effect.ts'
+import type { ChangeEffect } from './effect.ts'
 import { listChangeEffects } from './effects.ts'
 import { combineEffectsOfUpgradePath, type IntermediateUpgrade } from './intermediate.ts'
 import type { RenderedRelease } from './rendered-release.ts'
@@ -24,22 +24,20 @@ interface ChangeToAssess {
    * because its rules run afterwards, and it lists their findings beside the effects.
    */
   readonly addedErrors?: readonly AddedError[]
-  readonly losesNamespace?: boolean | undefined
+  /** The effects of a Namespace or claim that leaves Git, which only the user's files show. */
+  readonly pruningEffects?: readonly ChangeEffect[]
 }
 
 /** Lists the effects of a change, the worst first. */
 export function assessChange(change: ChangeToAssess): readonly ChangeEffect[] {
-  const { runningRelease, newRelease, route, addedErrors = [], losesNamespace } = change
+  const { runningRelease, newRelease, route, addedErrors = [], pruningEffects = [] } = change
   // The first path of a finding is its most relevant one.
   const invalidPaths = addedErrors.flatMap(({ paths }) => paths.slice(0, 1))
   const effects =
     route === 'direct'
       ? listChangeEffects(runningRelease, newRelease, invalidPaths)
       : combineEffectsOfUpgradePath(runningRelease, route, newRelease, invalidPaths)
-  return [
-    ...(losesNamespace ? [namespacePrunedEffect] : []),
-    ...effects.map((effect) => markTeamRule(effect, addedErrors)),
-  ]
+  return [...pruningEffects, ...effects.map((effect) => markTeamRule(effect, addedErrors))]
 }
 
 function markTeamRule(effect: ChangeEffect, errors: readonly AddedError[]): ChangeEffect {

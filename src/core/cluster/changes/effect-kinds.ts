@@ -46,6 +46,10 @@ const kindsByGroup = {
       () =>
         t`The Namespace leaves Git, so pruning deletes it with all volume claims. Keep it, or first commit the annotation kustomize.toolkit.fluxcd.io/prune: disabled on it (for Argo CD, the sync option Prune=false).`,
     ),
+    'claim-pruned': error(
+      () =>
+        t`The volume claim with the data leaves Git, so pruning deletes it once its pod stops. Keep it, or first commit the annotation kustomize.toolkit.fluxcd.io/prune: disabled on it (for Argo CD, the sync option Prune=false).`,
+    ),
     'release-uninstalled': error(() => t`Helmfile uninstalls the release, which deletes all workloads.`),
     'owner-changed': error(
       () =>

@@ -66,9 +66,3 @@ export const getEffectGroup = (name: EffectId): EffectGroup => effectKinds[name]
 
 /** Returns one short sentence that says what happens. */
 export const summariseEffect = (name: EffectId): string => effectKinds[name].summary()
-
-/**
- * The release's Namespace is removed from Git. No setting causes this, so only a comparison of repository
- * files finds it.
- */
-export const namespacePrunedEffect = createEffect('namespace-pruned')

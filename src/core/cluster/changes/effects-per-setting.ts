@@ -1,6 +1,6 @@
 import type { Path } from '../../text/json.ts'
 import { isPathPrefix, splitDottedPath } from '../../text/values/tree.ts'
-import { type ChangeEffect, namespacePrunedEffect } from './effect.ts'
+import type { ChangeEffect } from './effect.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 import { findCauseOfEffect, listUserChangedPaths } from './changed-settings.ts'
 
@@ -40,8 +40,8 @@ export function groupEffectsPerSetting(
   // If the chart version changes, we blame it for each effect whose cause is unknown.
   const fallbackPath = isNewChart ? noSetting : guessCausingSetting(changedPaths)
   for (const effect of effectsToAssign) {
-    // This effect arises if the user removes the release's Namespace from Git, so no setting causes it.
-    if (effect === namespacePrunedEffect) addToEntry(noSetting, [effect])
+    // These effects arise if the user removes an object from Git, so no setting causes them.
+    if (effect.name === 'namespace-pruned' || effect.name === 'claim-pruned') addToEntry(noSetting, [effect])
     else addToEntry(findCauseOfEffect(effect, oldRelease, newRelease, changedPaths) ?? fallbackPath, [effect])
   }
 

@@ -23,6 +23,7 @@ interface EffectTitle {
 /** The headlines for the case that only one change causes damage, the worst first. */
 const damageTitles: readonly EffectTitle[] = [
   { effectIds: ['namespace-pruned'], title: () => t`The namespace would be deleted, with all data` },
+  { effectIds: ['claim-pruned'], title: () => t`The volume claim would be deleted, with its data` },
   {
     effectIds: [
       'tenant-emptied', // The backing store starts empty.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { summariseEffect, namespacePrunedEffect } from '../../cluster/changes/effect.ts'
+import { summariseEffect, createEffect } from '../../cluster/changes/effect.ts'
 import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import { commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
@@ -25,7 +25,7 @@ const patchesFor = (...upgrades: readonly string[]): NonNullable<PlanInput['patc
 
 test('files that would cause damage get its reason, and no command', async () => {
   expect(
-    await planWith(usual, changed, 'flux', { harmfulFileEffects: [namespacePrunedEffect] }),
+    await planWith(usual, changed, 'flux', { harmfulFileEffects: [createEffect('namespace-pruned')] }),
   ).toMatchObject({
     steps: [{ id: 'namespace-pruned', blocks: [{ text: summariseEffect('namespace-pruned') }] }],
     upgrades: [],

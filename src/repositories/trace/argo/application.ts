@@ -89,6 +89,7 @@ export function evaluateApplication(
   return {
     clusters: contents.flatMap(({ clusters }) => clusters),
     objects: contents.flatMap(({ objects }) => objects),
+    renderFoundations: () => contents.flatMap((content) => content.renderFoundations?.() ?? []),
   }
 }
 

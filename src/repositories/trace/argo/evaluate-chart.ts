@@ -1,7 +1,7 @@
 import { type TracedCluster, type InstalledContent, toVersionOrRangeFields } from '../traced-cluster.ts'
 import type { Repository } from '../repository.ts'
 import { isTracedMap } from '../traced.ts'
-import { renderRepositoryChart } from './render-chart.ts'
+import { renderChartFoundations, renderRepositoryChart } from './render-chart.ts'
 import { findVclusterCopyVersion, openRepositoryChart, type RepositoryChart } from './repository-chart.ts'
 import { findVclusterDependencies } from './vcluster-dependencies.ts'
 
@@ -36,5 +36,9 @@ export function evaluateRepositoryChart(
     wrapperChart,
   }))
   const objects = renderRepositoryChart(repository, chart, baseCluster).filter(isTracedMap)
-  return { clusters, objects }
+  return {
+    clusters,
+    objects,
+    renderFoundations: () => renderChartFoundations(repository, chart, baseCluster),
+  }
 }

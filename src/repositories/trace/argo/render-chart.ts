@@ -15,11 +15,14 @@ import { resolveChartValues } from '../../../core/chart/package/values.ts'
 import type { Json } from '../../../core/text/json.ts'
 import { findLineIndex, indexTextPositions } from '../../../core/text/values/positions.ts'
 import type { TracedCluster } from '../traced-cluster.ts'
-import { toNormalizedPath, type Repository, TooMuchWorkError } from '../repository.ts'
+import { findReachablePaths } from '../referenced-paths.ts'
+import { listFilesRecursively, toNormalizedPath, type Repository, TooMuchWorkError } from '../repository.ts'
 import { parseTracedYaml } from '../read-traced.ts'
 import {
   createTracedMap,
   getTracedValue,
+  isTracedMap,
+  type TracedMap,
   type FileLine,
   type LineLocator,
   toPlainJson,
@@ -31,6 +34,7 @@ import { NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import {
   canRenderInstallerObjects,
   isChartFolder,
+  listLocalSubchartFolders,
   parseRepositoryChart,
   type RepositoryChart,
 } from './repository-chart.ts'
@@ -91,6 +95,43 @@ export function renderRepositoryChart(
       },
     )
   }
+}
+
+/** A "foundation" is an object whose deletion takes the data of a virtual cluster with it. */
+export const foundationKindPattern = /\bkind["']?:\s*["']?(?:Namespace|PersistentVolumeClaim)\b/
+
+/**
+ * Renders the Namespaces and claims of a chart that `renderRepositoryChart` skips. If its templates
+ * fail, for example without a remote library chart, they are read as text: that still finds a fixed name.
+ */
+export function renderChartFoundations(
+  repository: Repository,
+  { folder, values }: RepositoryChart,
+  release: ReleaseIdentity,
+): readonly TracedMap[] {
+  if (canRenderInstallerObjects(repository, folder)) return []
+  const readText = (file: string): string => repository.files.get(file) ?? ''
+  const files = [...findReachablePaths([folder], (parent) => listLocalSubchartFolders(repository, parent))]
+    .flatMap((chartFolder) => listFilesRecursively(repository, toNormalizedPath(chartFolder, 'templates')))
+    .filter((file) => foundationKindPattern.test(readText(file)))
+  if (files.length === 0) return []
+  try {
+    const resolved = resolveChartValues(parseRepositoryChart(repository, folder), toPlainJson(values))
+    const input = { chart: resolved.chart, folder, release }
+    return renderWithoutMarkers(input, resolved.values).flatMap(({ source, text }) =>
+      parseFoundations(text, toRepositoryPath(source, input)),
+    )
+  } catch (error) {
+    // `convertToRenderFailure` rethrows a bug of ours.
+    if (!(error instanceof NotEvaluatedError || error instanceof TooMuchWorkError))
+      convertToRenderFailure(error)
+    return files.flatMap((file) => parseFoundations(readText(file).replaceAll(/\{\{[^{}]*\}\}/g, ''), file))
+  }
+}
+
+function parseFoundations(text: string, file: string): readonly TracedMap[] {
+  const result = foundationKindPattern.test(text) ? parseTracedYaml(text, () => ({ file, line: 1 })) : null
+  return result?.ok ? result.documents.filter(isTracedMap) : []
 }
 
 function renderDocuments(

@@ -3,7 +3,7 @@ import { isSubchartEnabled, satisfiesVersionConstraint } from '../../../core/cha
 import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
 import { reportExternalChartIfRelevant } from '../external-charts.ts'
 import { toNormalizedPath, type Repository } from '../repository.ts'
-import type { TracedCluster } from '../traced-cluster.ts'
+import type { TracedCluster, WrapperInputs } from '../traced-cluster.ts'
 import {
   createTracedMap,
   getPlainStringList,
@@ -26,6 +26,8 @@ import {
   type RepositoryChart,
   requireAllowedChartDepth,
 } from './repository-chart.ts'
+import { type OwnChart, readWrapperInputs } from './wrapper-inputs.ts'
+import type { Path } from '../../../core/text/json.ts'
 
 // Finds vCluster among the dependencies of a Helm chart that is stored in the repository, with the version
 // and the values that Helm would give it.
@@ -68,6 +70,8 @@ export function findVclusterDependencies(
   requireAllowedChartDepth(chart.folder, depth)
   repository.chargeWorkBudget(workStepsPerChart)
   const valuesFile = toNormalizedPath(chart.folder, 'values.yaml')
+  const readOwnInputs = (): WrapperInputs =>
+    readWrapperInputs(repository, listOwnCharts(repository, chart, []))
   const vclusters: VclusterDependency[] = []
   const declarations = listAllDependencies(repository, chart.folder)
   for (const { declaration, occurrenceIndex } of numberOccurrences(declarations)) {
@@ -78,19 +82,31 @@ export function findVclusterDependencies(
       for (const nestedVcluster of findVclusterDependencies(repository, localSubchart, depth + 1)) {
         const nestedValuesPath = nestedVcluster.wrapperChart.key
         const valuesPath = [valuesKey, ...nestedValuesPath]
-        vclusters.push({ ...nestedVcluster, wrapperChart: { key: valuesPath, valuesFile } })
+        vclusters.push({ ...nestedVcluster, wrapperChart: { key: valuesPath, valuesFile, readOwnInputs } })
       }
     } else if (isVclusterChart(name)) {
       const lockedVersion = findLockedVersion(repository, chart.folder, declaration, occurrenceIndex)
       const version =
         lockedVersion ?? dependency.vclusterCopyVersion ?? getTracedString(declaration, ['version'])
-      vclusters.push({ version, values, wrapperChart: { key: [valuesKey], valuesFile } })
+      vclusters.push({ version, values, wrapperChart: { key: [valuesKey], valuesFile, readOwnInputs } })
     } else {
       const tracedName: TracedString = { kind: 'scalar', value: name, location: declaration.location }
       reportExternalChartIfRelevant(repository, tracedName, values)
     }
   }
   return vclusters
+}
+
+/** Lists a chart and its enabled subcharts in the repository, apart from vCluster. */
+function listOwnCharts(repository: Repository, chart: RepositoryChart, key: Path): readonly OwnChart[] {
+  const subcharts = listAllDependencies(repository, chart.folder).flatMap((declaration) => {
+    const dependency = resolveDependency(repository, chart, declaration)
+    const { name, localSubchart, valuesKey } = dependency
+    if (!localSubchart || !mayWrapVcluster(repository, name, localSubchart)) return []
+    if (!isDependencyEnabled(dependency, chart.values)) return []
+    return listOwnCharts(repository, localSubchart, [...key, valuesKey])
+  })
+  return [{ ...chart, key }, ...subcharts]
 }
 
 /** A chart can depend on another one several times. This numbers the declarations of each name from 0. */
