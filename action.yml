@@ -19,8 +19,11 @@ inputs:
     description: 'Least severe finding that makes the check fail: error, warning, info or never (from vcluster-wizard.yaml, else error)'
     default: ''
   comment:
-    description: 'Whether to comment on pull requests. Needs the permission "pull-requests: write" and a checkout with "fetch-depth: 2"'
+    description: 'Whether to plan the change of a pull request, and comment with it. Needs the permission "pull-requests: write" and a checkout with "fetch-depth: 2"'
     default: 'true'
+  accept-label:
+    description: 'Label that accepts a harmful or unknown effect, only in the run that adding it starts. Needs the event type "labeled"'
+    default: ''
 
 runs:
   using: composite
@@ -44,6 +47,11 @@ runs:
         FILES: ${{ inputs.files }}
         CHART: ${{ inputs.chart }}
         CHARTS: ${{ inputs.charts }}
+        ACCEPT_LABEL: ${{ inputs.accept-label }}
+        EVENT_TYPE: ${{ github.event.action }}
+        EVENT_LABEL: ${{ github.event.label.name }}
+        EVENT_SENDER: ${{ github.event.sender.login }}
+        EVENT_COMMIT: ${{ github.event.pull_request.head.sha }}
         PULL_REQUEST: ${{ github.event.number }}
         GH_REPO: ${{ github.repository }}
         SERVER_URL: ${{ github.server_url }}

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prints what the last commit does to running virtual clusters, as Markdown: an overview, then the plan and the changes to the
 # manifests of each one that a single file determines.
-# Exits with 1 if a change is harmful or rejected, or if its effect is unknown.
+# Exits with 1 if a change is harmful or rejected, or if its effect is unknown, and with 2 if a comparison could not run.
 #
 #   describe-change.sh FILE or FOLDER ...    CHART: the chart version of values files, which do not name one
 #                                            CHARTS: a folder with chart packages
@@ -52,7 +52,10 @@ while IFS= read -r -d '' file; do
   [ -f "$before" ] || continue
   : > "$scratch/errors"
   printf '### `%s`\n\n' "${file//\`/}"
-  wizard plan --from "$before" --to "$file" -o markdown || { code=1; sed 's/^/    /' "$scratch/errors"; }
+  wizard plan --from "$before" --to "$file" -o markdown || {
+    code=$(($? > 1 || code > 1 ? 2 : 1))
+    sed 's/^/    /' "$scratch/errors"
+  }
   wizard render --hide-secrets -f "$before" > "$scratch/old" || true
   wizard render --hide-secrets -f "$file" > "$scratch/new" || continue
   if ! diff -U 2 --label before --label after "$scratch/old" "$scratch/new" > "$scratch/diff"; then

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { load } from 'js-yaml'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { builtFolder } from '../../src/cli/built-program.fixture.ts'
+import { writeHelmRelease } from '../../src/cli/plan/installers.fixture.ts'
 import { execFileSync, spawnSync } from '../../src/testing/child-process.setup.ts'
 
 const root = join(import.meta.dirname, '../..')
@@ -40,6 +41,7 @@ const { pathname, searchParams } = new URL(path, 'http://localhost/')
 const one = /^\\/repos\\/team\\/clusters\\/issues\\/comments\\/(\\d+)$/.exec(pathname)
 const isList = pathname === '/repos/team/clusters/issues/12/comments'
 const fail = (message) => { console.error('gh: ' + message); process.exit(1) }
+if (pathname.endsWith('/pulls/12')) { console.log('{"head": {"sha": "latest"}}'); process.exit() }
 if (command !== 'api' || flag !== '--method' || (!one && !isList)) fail('Not Found (HTTP 404)')
 const save = (list) => writeFileSync(${JSON.stringify(comments)}, JSON.stringify(list))
 const body = input.join(' ') === '--input -' ? JSON.parse(readFileSync(0, 'utf8')).body : ''
@@ -254,4 +256,82 @@ spec:
   const { body = '' } = written().at(-1) ?? {}
   expect(body).toMatch(/vc-a, vc-b: .*quorum/)
   expect(body).not.toContain('values.yaml')
+})
+
+/** Checks out what GitHub does: a commit that merges the last one into `base`. Returns the label's event. */
+function checkOutPullRequest(base: string): Readonly<Record<string, string>> {
+  const head = git('rev-parse', 'HEAD').trim()
+  git('reset', '--quiet', git('commit-tree', 'HEAD^{tree}', '-p', base, '-p', head, '-m', 'Merge').trim())
+  return {
+    files: 'shop',
+    'accept-label': 'accept plan',
+    'github.event.action': 'labeled',
+    'github.event.label.name': 'Accept plan',
+    'github.event.sender.login': 'ada',
+    'github.event.pull_request.head.sha': head,
+  }
+}
+
+function openPullRequest(newRelease: string | null) {
+  commit({ 'shop/release.yaml': writeHelmRelease() })
+  const base = git('rev-parse', 'HEAD').trim()
+  commit({ 'shop/release.yaml': newRelease })
+  return { base, labeled: checkOutPullRequest(base) }
+}
+
+function runPlanStep(inputs: Readonly<Record<string, string>>) {
+  const { code } = runStep('Plan and render', inputs)
+  const [verdict, ...rest] = (written().at(-1)?.body ?? '').split('\n\n')
+  return { code, verdict, plan: rest.join('\n\n') }
+}
+
+const otherStore = writeHelmRelease(`values: {${etcd(1).trim()}}`)
+
+test.each([
+  { what: 'a removed cluster', newRelease: null, planned: 'Removed' },
+  { what: 'another store', newRelease: otherStore, planned: '### `shop/release.yaml`' },
+])('$what passes only in the run of the label, until the next push', ({ newRelease, planned }) => {
+  const { base, labeled } = openPullRequest(newRelease)
+  const opened = runPlanStep({ ...labeled, 'github.event.action': 'opened' })
+  expect(opened).toEqual({
+    code: 1,
+    verdict: expect.stringContaining('add the label `accept plan`'),
+    plan: expect.stringContaining(planned),
+  })
+  const acceptance = `by \`ada\` for commit ${labeled['github.event.pull_request.head.sha']}`
+  expect(runPlanStep(labeled)).toEqual({
+    code: 0,
+    verdict: expect.stringContaining(acceptance),
+    plan: opened.plan,
+  })
+
+  commit({})
+  expect(runPlanStep({ ...checkOutPullRequest(base), 'github.event.action': 'synchronize' }).code).toBe(1)
+  // A re-run has the old event, but may check out the new commit.
+  expect(runPlanStep(labeled).code).toBe(1)
+})
+
+test('only the named label accepts, and its name stays text', () => {
+  const { labeled } = openPullRequest(null)
+  expect(runPlanStep({ ...labeled, 'accept-label': '', 'github.event.label.name': '' }).code).toBe(1)
+  expect(runPlanStep({ ...labeled, 'github.event.label.name': '*' }).code).toBe(1)
+  expect(runPlanStep({ ...labeled, 'accept-label': '`$(id)\n<b>' }).verdict).toContain('` $(id) <b>`')
+})
+
+test('the label does not accept a comparison that could not run', () => {
+  const { labeled } = openPullRequest(otherStore)
+  expect(runPlanStep({ ...labeled, charts: 'missing' }).code).toBe(2)
+  // Only the second plan reads the working tree.
+  rmSync(join(repository, 'shop/release.yaml'))
+  expect(runPlanStep(labeled)).toMatchObject({ code: 2, verdict: expect.stringContaining('could not run') })
+})
+
+test.each([
+  { sha: 'earlier', added: 0 },
+  { sha: 'latest', added: 1 },
+])('a re-run comments only for the latest commit: $sha', ({ sha, added }) => {
+  writeFileSync(join(scratch, 'again.md'), 'Plan')
+  const env = { GH_REPO: 'team/clusters', PULL_REQUEST: '12', GITHUB_RUN_ATTEMPT: '2', EVENT_COMMIT: sha }
+  run('node', [join(action, 'scripts/action/comment-change.mjs'), '../again.md'], env)
+  expect(written()).toHaveLength(others.length + added)
 })

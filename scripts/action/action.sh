@@ -31,11 +31,42 @@ with_token() {
   esac
 }
 
+# GitHub ignores the case of labels.
+to_lowercase() { tr '[:upper:]' '[:lower:]' <<< "$1"; }
+
+is_accepted() {
+  [ -n "$ACCEPT_LABEL" ] && [ "$EVENT_TYPE" = labeled ] || return 1
+  [ "$(to_lowercase "$EVENT_LABEL")" = "$(to_lowercase "$ACCEPT_LABEL")" ] || return 1
+  # A re-run repeats the event, but a checkout of a branch then gets a later commit. The usual checkout is a
+  # merge commit, whose second parent is the head of the pull request.
+  local commit
+  for commit in $(git rev-parse HEAD) $(git rev-parse --quiet --verify HEAD^2); do
+    [ "$commit" != "$EVENT_COMMIT" ] || return 0
+  done
+  return 1
+}
+
+# Only a backtick or a line break can end a code span of Markdown.
+format_code() { printf '`%s`' "${1//[\`[:cntrl:]]/ }"; }
+
 describe() {
-  local change=$RUNNER_TEMP/change.md code=0
-  bash "$scripts/../describe-change.sh" "${files[@]}" > "$change" || code=$?
-  # 1 stands for a harmful change. Other errors prove nothing about it.
-  [ "$code" -le 1 ] || return "$code"
+  local plan=$RUNNER_TEMP/plan.md change=$RUNNER_TEMP/change.md code=0 verdict=
+  bash "$scripts/../describe-change.sh" "${files[@]}" > "$plan" || code=$?
+  # A failure without a plan proves nothing about the change.
+  [ "$code" = 0 ] || [ -s "$plan" ] || return "$code"
+  if [ "$code" -gt 1 ]; then
+    verdict='**A comparison could not run**, so this plan is incomplete and cannot be accepted.'
+  elif [ "$code" = 1 ] && is_accepted; then
+    code=0
+    verdict="**Accepted** by $(format_code "$EVENT_SENDER") for commit $EVENT_COMMIT. A later push needs a new acceptance."
+  elif [ "$code" = 1 ] && [ -n "$ACCEPT_LABEL" ]; then
+    verdict="**This change has a harmful or unknown effect.** To accept it for commit $EVENT_COMMIT, add the label"
+    verdict+=" $(format_code "$ACCEPT_LABEL"). If the label is already there, remove it first."
+  elif [ "$code" = 1 ]; then
+    verdict='**This change has a harmful or unknown effect.** To let a reviewer accept it, set the input `accept-label` of the action.'
+  fi
+  # The verdict comes first, because a long comment loses its end.
+  { [ -z "$verdict" ] || printf '%s\n\n' "$verdict"; cat "$plan"; } > "$change"
   cat "$change" >> "$GITHUB_STEP_SUMMARY"
   with_token node "$scripts/comment-change.mjs" "$change" ||
     echo "::warning::This workflow may not comment, so the effects of the change are only in its summary."

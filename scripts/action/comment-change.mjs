@@ -13,7 +13,8 @@ const marker = '<!-- vcluster-wizard -->'
 /** GitHub rejects longer comments. */
 const maxLength = 65_536
 
-const { GH_REPO, PULL_REQUEST, GITHUB_SERVER_URL, GITHUB_RUN_ID } = process.env
+const { GH_REPO, PULL_REQUEST, GITHUB_SERVER_URL, GITHUB_RUN_ID, GITHUB_RUN_ATTEMPT, EVENT_COMMIT } =
+  process.env
 const issues = `repos/${GH_REPO}/issues`
 
 /** Sends a request to the API of GitHub. */
@@ -52,6 +53,12 @@ function shorten(text, length) {
     if (fence === '' && depth === 0) end = position
   }
   return text.slice(0, end).trimEnd() + notice
+}
+
+// A reviewer accepts the plan in the comment, so the re-run of an earlier commit must not replace it.
+if (Number(GITHUB_RUN_ATTEMPT) > 1) {
+  const { head } = request('GET', `repos/${GH_REPO}/pulls/${PULL_REQUEST}`)
+  if (head.sha !== EVENT_COMMIT) process.exit()
 }
 
 const change = readFileSync(process.argv[2], 'utf8').trim()
