@@ -418,6 +418,7 @@ export const ruleIds = [
   'store-default-sqlite',
   'store-embedded-datasource-foreign',
   'store-external-values-without-switch',
+  'store-flag-change',
   'store-migrate-flag-alone',
   'store-multiple',
   'store-on-spot-nodes',

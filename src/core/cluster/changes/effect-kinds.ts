@@ -78,6 +78,10 @@ const kindsByGroup = {
       () =>
         t`postBuild replaces variables that are not meant for Flux with nothing, or fails since kustomize-controller 1.9. Add the annotation kustomize.toolkit.fluxcd.io/substitute: disabled to the object with the values.`,
     ),
+    'claim-removed': error(
+      () => t`The volume claim with the data leaves the release, so Helm deletes it.`,
+      'keep-value',
+    ),
     'tenant-emptied': error(() => t`The store starts empty, and all workloads are deleted.`, 'keep-value'),
     'tenant-scrambled': error(() => t`The store starts empty, and old objects come back.`, 'keep-value'),
     'store-unchecked': error(
@@ -93,6 +97,21 @@ const kindsByGroup = {
       'try-on-a-copy',
     ),
     'other-place': error(() => t`The store address changes. Migrate the data first.`, 'move-data-first'),
+    'etcd-prefix-changed': error(
+      () =>
+        t`With another --etcd-prefix, the API server finds none of its objects, and the syncer deletes their pods and volume claims.`,
+      'keep-value',
+    ),
+    'etcd-servers-changed': error(
+      () =>
+        t`With other --etcd-servers, the API server may read another store. If that is empty, all workloads are deleted.`,
+      'keep-value',
+    ),
+    'encryption-removed': error(
+      () =>
+        t`Without its encryption configuration, the API server cannot read encrypted Secrets. Keep it until all objects are decrypted.`,
+      'keep-value',
+    ),
     'distro-unchecked': error(() => t`Not supported, but vCluster does not reject it.`, 'keep-value'),
     'kubernetes-back': error(
       () => t`Kubernetes cannot be downgraded: the older version may not read the data.`,

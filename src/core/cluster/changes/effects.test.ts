@@ -115,3 +115,31 @@ test.each([
   const effects = listChangeEffects(render({}), render({ telemetry: { enabled: false } }))
   expect(effects.some(({ name }) => name === 'restart-needed')).toBe(isNeeded)
 })
+
+const apiArgs = (...args: string[]): JsonObject => ({ 'controlPlane.distro.k8s.apiServer.extraArgs': args })
+const k3sArgs = (...extraArgs: string[]): JsonObject => ({
+  'controlPlane.distro.k3s': { enabled: true, extraArgs },
+})
+const k0sConfig = (config: string): JsonObject => ({ 'controlPlane.distro.k0s': { enabled: true, config } })
+const externalEtcd = { 'controlPlane.backingStore.etcd.external': { enabled: true, endpoint: 'a:2379' } }
+
+it.each<[chart: string, before: JsonObject, after: JsonObject, error: string]>([
+  ['0.36', {}, apiArgs('--etcd-prefix', '/a'), 'etcd-prefix-changed'],
+  ['0.36', {}, apiArgs('--etcd-prefix=/a', '--etcd-prefix=/registry/'), ''],
+  ['0.30', k3sArgs('--kube-apiserver-arg', 'etcd-prefix=/a'), k3sArgs(), 'etcd-prefix-changed'],
+  ['0.24', k0sConfig(''), k0sConfig('spec: {api: {extraArgs: {etcd-prefix: /a}}}'), 'etcd-prefix-changed'],
+  ['0.36', apiArgs('--etcd-servers=https://a:2379'), {}, 'etcd-servers-changed'],
+  ['0.36', apiArgs('--etcd-servers=a,b'), apiArgs('--etcd-servers=b', '--etcd-servers=a'), ''],
+  ['0.36', externalEtcd, { ...externalEtcd, ...apiArgs('--etcd-servers=https://a:2379') }, ''],
+  [
+    '0.36',
+    apiArgs('--encryption-provider-config', '/a'),
+    apiArgs('--encryption-provider-config='),
+    'encryption-removed',
+  ],
+  ['0.30', k3sArgs('--secrets-encryption'), k3sArgs(), 'encryption-removed'],
+  ['0.36', {}, apiArgs('--encryption-provider-config=/a'), ''],
+])('on %s, changing the flags %j to %j has the error "%s"', async (chart, before, after, error) => {
+  const effects = await effectsBetween([chart, before], [chart, after])
+  expect(effects.filter((effect) => effect.startsWith('E'))).toEqual(error ? [`E ${error} keep-value`] : [])
+})

@@ -6,6 +6,7 @@ import { type ChangeEffect, createEffect, type WorstEffectTexts } from './effect
 import { listImmutableFieldEffects } from './effects/immutable-field-effects.ts'
 import { listServiceChangeEffects } from './effects/service.ts'
 import { findReleaseObjects, countWorkloadReplicas, type RenderedRelease } from './rendered-release.ts'
+import { listStoreFlagEffects } from './effects/store-flag-effects.ts'
 import { listStoreChangeEffects } from './effects/stores.ts'
 import { listDnsChangeEffects, listVersionChangeEffects } from './effects/versions.ts'
 import {
@@ -81,6 +82,7 @@ function listEffectsOnHostCluster(from: RenderedRelease, to: RenderedRelease): r
     ...listVersionChangeEffects(from, to),
     ...listDistroChangeEffects(from, to),
     ...listStoreChangeEffects(from, to),
+    ...listStoreFlagEffects(from, to),
     ...listImmutableFieldEffects(from, to),
     ...listServiceChangeEffects(from, to),
     ...listServiceAccountEffects(from, to),

@@ -23,7 +23,10 @@ interface EffectTitle {
 /** The headlines for the case that only one change causes damage, the worst first. */
 const damageTitles: readonly EffectTitle[] = [
   { effectIds: ['namespace-pruned'], title: () => t`The namespace would be deleted, with all data` },
-  { effectIds: ['claim-pruned'], title: () => t`The volume claim would be deleted, with its data` },
+  {
+    effectIds: ['claim-pruned', 'claim-removed'],
+    title: () => t`The volume claim would be deleted, with its data`,
+  },
   {
     effectIds: [
       'tenant-emptied', // The backing store starts empty.
@@ -31,6 +34,9 @@ const damageTitles: readonly EffectTitle[] = [
     ],
     title: () => t`One change would delete all workloads`,
   },
+  { effectIds: ['etcd-prefix-changed'], title: () => t`The API server would find none of its objects` },
+  { effectIds: ['etcd-servers-changed'], title: () => t`The API server would use other etcd servers` },
+  { effectIds: ['encryption-removed'], title: () => t`Encrypted Secrets would become unreadable` },
   {
     effectIds: [
       'etcd-second-cluster', // New members form a second, empty cluster.
@@ -52,6 +58,17 @@ const damageTitles: readonly EffectTitle[] = [
   { effectIds: ['manifests-deleted'], title: () => t`Objects are deleted from the virtual cluster` },
 ]
 
+const conversionTitle: EffectTitle = {
+  effectIds: ['distro-converted', 'distro-converted-late'],
+  title: () => t`k3s is converted to k8s, which cannot be undone`,
+}
+
+/** A plan avoids these jumps with intermediate upgrades, but a merged commit makes them. */
+const jumpTitles: readonly EffectTitle[] = [
+  { effectIds: ['kubernetes-skips'], title: () => t`Kubernetes skips a minor version` },
+  { effectIds: ['minors-skipped'], title: () => t`The upgrade skips chart versions` },
+]
+
 /** The headlines for consequences that matter more than a restart, the worst first. */
 const seriousConsequenceTitles: readonly EffectTitle[] = [
   { effectIds: ['data-left-on-node'], title: () => t`The data is lost if the pod changes its node` },
@@ -59,10 +76,7 @@ const seriousConsequenceTitles: readonly EffectTitle[] = [
   { effectIds: ['quota-blocks-rollout'], title: () => t`The quota blocks the rollout` },
   { effectIds: ['paused'], title: () => t`The control plane stops` },
   { effectIds: ['tenant-pods-recreated'], title: () => t`All workload pods are recreated` },
-  {
-    effectIds: ['distro-converted', 'distro-converted-late'],
-    title: () => t`k3s is converted to k8s, which cannot be undone`,
-  },
+  conversionTitle,
   { effectIds: ['address-lost'], title: () => t`The load balancer and its address are deleted` },
   { effectIds: ['services-deleted'], title: () => t`Replicated Services are deleted` },
   {
@@ -70,6 +84,19 @@ const seriousConsequenceTitles: readonly EffectTitle[] = [
     title: () => t`Classes that exist only in the virtual cluster are deleted`,
   },
 ]
+
+/** Puts a conversion from k3s before a headline that lacks it, and also the jumps of a direct upgrade. */
+export function prependUpgradeTitles(
+  headline: string,
+  effects: readonly ChangeEffect[],
+  route: 'direct' | 'stepwise',
+): string {
+  const missingTitles = [...(route === 'direct' ? jumpTitles : []), conversionTitle]
+    .filter(({ effectIds }) => hasEffect(effects, ...effectIds))
+    .map(({ title }) => title())
+    .filter((title) => !headline.includes(title))
+  return [...missingTitles, headline].join('. ')
+}
 
 /** Returns the first title that applies to one of the effects, or null. */
 function findWorstTitle(titles: readonly EffectTitle[], effects: readonly ChangeEffect[]): string | null {

@@ -17,6 +17,7 @@ export {
   findSeriousConsequenceTitle,
   formatEffectGroupTitle,
   buildChangeHeadline,
+  prependUpgradeTitles,
   formatEffectGroupNote,
 } from './headline.ts'
 export { listChangedDefaults, describeSettingMove, type ChangedValueRow, buildChangeRows } from './rows.ts'

@@ -57,6 +57,7 @@ const effectRules: readonly EffectRule[] = [
     isSkippedIfPlatformChoosesStore: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
     effects: [
+      'claim-removed',
       'tenant-emptied', // The store starts empty, and all workloads are deleted.
       'tenant-scrambled', // The store starts empty, and old objects come back.
     ],
@@ -84,6 +85,17 @@ const effectRules: readonly EffectRule[] = [
     why: 'If the new database or etcd is empty, the syncer deletes all workloads. Migrate the data first.',
     docs: [`${vclusterRepository} config/config.go@v0.36.1 (ValidateStoreChanges)`],
     badExamples: [upgradeExample({ before: databaseOnHost('db'), after: databaseOnHost('other') })],
+  },
+  {
+    id: 'store-flag-change',
+    alsoInDeploymentModes: ['standalone', 'docker'],
+    effects: ['etcd-prefix-changed', 'etcd-servers-changed', 'encryption-removed'],
+    title: 'A flag would cut the API server off from its data',
+    why: 'Changing --etcd-prefix or --etcd-servers moves no data, and removing the encryption configuration decrypts none.',
+    docs: ['kubernetes/website content/en/docs/tasks/administer-cluster/decrypt-data.md'],
+    badExamples: [
+      upgradeExample({ after: { 'controlPlane.distro.k8s.apiServer.extraArgs': ['--etcd-prefix=/shop'] } }),
+    ],
   },
   {
     id: 'distro-change',

@@ -1,6 +1,6 @@
 import { type DataLocation, findDataLocation } from '../../topology/data-location.ts'
 import type { Path } from '../../../text/json.ts'
-import { isSameJson, splitDottedPath } from '../../../text/values/tree.ts'
+import { isSameJson, read, splitDottedPath } from '../../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
 import {
   hasPodTemplateChanged,
@@ -44,6 +44,8 @@ export function listDataVolumeEffects(
   const oldLocation = findDataLocation(oldWorkload)
   const newLocation = findDataLocation(newWorkload)
   if (isSameVolume(oldLocation, newLocation)) {
+    if (newLocation.kind === 'claim' && isClaimDeleted(newLocation.name, oldRelease, newRelease))
+      return [createEffect('claim-removed', [splitDottedPath('experimental.deploy.host')])]
     const isPodRecreated = hasPodTemplateChanged(oldWorkload, newWorkload)
     return isPodRecreated ? listRecreatedPodEffects(oldLocation, newLocation, newRelease) : []
   }
@@ -56,6 +58,18 @@ export function listDataVolumeEffects(
   // such a change loses no data. Another check reports the rejection.
   const haveClaimTemplatesChanged = !isSameJson(oldWorkload.claimTemplates, newWorkload.claimTemplates)
   return haveClaimTemplatesChanged ? [] : [createReplacedVolumeEffect(newRelease)]
+}
+
+/** The values can create a claim among their manifests for the host cluster. */
+function isClaimDeleted(name: string, oldRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
+  const [oldClaim, newClaim] = [oldRelease, newRelease].map(({ manifests }) =>
+    manifests.find(
+      ({ object }) =>
+        object?.['kind'] === 'PersistentVolumeClaim' && read.string(object, ['metadata', 'name']) === name,
+    ),
+  )
+  if (!oldClaim || newClaim) return false
+  return read.string(oldClaim.object, ['metadata', 'annotations', 'helm.sh/resource-policy']) !== 'keep'
 }
 
 /** Two hostPath volumes count as the same if they name the same directory, even on different nodes. */

@@ -28,6 +28,10 @@ const hostIndependentEffectIds: ReadonlySet<EffectId> = new Set([
   'store-refused',
   'other-place',
   'replicas-refused',
+  // A flag cuts the API server off from its data.
+  'etcd-prefix-changed',
+  'etcd-servers-changed',
+  'encryption-removed',
   // Kubernetes or the chart is downgraded or upgraded.
   'kubernetes-back',
   'kubernetes-skips',
