@@ -1,5 +1,5 @@
 import { type ChangeEffect, createEffect } from '../../core/cluster/changes/effect.ts'
-import { parseFlagList } from '../../core/cluster/topology/api-flags.ts'
+import { parseFlagList } from '../../core/index.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
@@ -40,11 +40,21 @@ export function listLostFoundations(
   return listFoundationIds(before).flatMap((id) => {
     const newCopies = findCopies(id, newSnapshot.foundations).filter((copy) => mayBeOnHost(copy, after))
     if (newCopies.some((copy) => hasSameRoute(copy, after))) return []
-    const oldCopies = selectLikeliestCopies(findCopies(id, oldSnapshot.foundations), before, oldSnapshot)
+    const allOldCopies = findCopies(id, oldSnapshot.foundations)
+    const candidates = selectLikeliestCopies(allOldCopies, before, oldSnapshot)
+    // Folders such as `eu` and `us` may have a copy each. One that is further away replaces nothing.
+    const getCloseness = ({ route }: Foundation): number =>
+      countSharedFolders(route.entryFile, before.route?.entryFile ?? before.filePath)
+    const bestCloseness = Math.max(...new Set(candidates.map(getCloseness)))
+    const oldCopies = candidates.filter((copy) => getCloseness(copy) === bestCloseness)
+    const distantFiles = new Set(
+      allOldCopies.filter((copy) => getCloseness(copy) < bestCloseness).map(({ route }) => route.entryFile),
+    )
+    const successors = newCopies.filter(({ route }) => !distantFiles.has(route.entryFile))
     const isKept = oldCopies.some((copy) => {
       // Its known owner prunes it, even if another entry point has a copy.
       if (copy.owner && hasSameRoute(copy, before)) return false
-      return isStillApplied(copy, newCopies, snapshots)
+      return isStillApplied(copy, successors, snapshots)
     })
     return isKept ? [] : (oldCopies.find((copy) => isFoundationPrunable(copy, assumedOwnerKind)) ?? [])
   })
@@ -154,6 +164,13 @@ function selectLikeliestCopies(
   const isRootMissing =
     !hasKnownRoot && (cluster.identity.tool === 'flux' || cluster.identity.tool === 'argo-cd')
   return isRootMissing || hasGaps ? copiesOnHost : []
+}
+
+function countSharedFolders(file: string, otherFile: string): number {
+  const folders = file.split('/').slice(0, -1)
+  const otherFolders = otherFile.split('/')
+  const firstDifference = folders.findIndex((folder, index) => folder !== otherFolders[index])
+  return firstDifference < 0 ? folders.length : firstDifference
 }
 
 function hasSameRoute({ route }: Foundation, cluster: ClusterSnapshot): boolean {

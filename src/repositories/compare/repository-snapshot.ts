@@ -4,6 +4,7 @@ import {
   toNormalizedPath,
   walkTracedLeaves,
   toPlainJson,
+  traceJson,
 } from '../trace/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { findInstallerInRepository } from '../fields/find-definition.ts'
@@ -14,10 +15,12 @@ import type { ImportProblem } from '../import/import-problems.ts'
 import { importClustersInBatches } from '../import/import-clusters.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../import/imported-cluster.ts'
 import { type UnevaluatedInputs, listUnevaluatedInputs } from './unevaluated-inputs.ts'
-import { evaluateFiles } from '../import/evaluate-files.ts'
+import { evaluateFiles, type RepositoryWithFiles } from '../import/evaluate-files.ts'
 import type { Foundation } from '../trace/inventory.ts'
 import type { InstallationRoute, WrapperInputs } from '../trace/traced-cluster.ts'
 import { toMinor } from '../../core/text/formats/minor.ts'
+import { getFolderPath } from '../../core/text/basics.ts'
+import { readValues } from '../../core/text/values/yaml.ts'
 
 // Evaluates one version of a repository, such as the base of a pull request, into a snapshot. Two snapshots
 // can then be compared. The two versions are in different folders, so the file paths in a snapshot are
@@ -99,6 +102,7 @@ export interface SnapshotPair {
 
 /** What the snapshots of all clusters need to know about their repository. */
 interface RepositoryContext {
+  readonly repository: RepositoryWithFiles
   readonly files: readonly NamedFile[]
   readonly getRelativePath: (file: NamedFile) => string
   readonly unevaluatedInputs: readonly UnevaluatedInputs[]
@@ -126,6 +130,7 @@ export async function createRepositorySnapshot({
 
   const textsByFilePath = new Map(files.map((file) => [getRelativePath(file), file.text]))
   const context: RepositoryContext = {
+    repository,
     files,
     getRelativePath,
     unevaluatedInputs: listUnevaluatedInputs(textsByFilePath),
@@ -166,6 +171,7 @@ function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryCont
     importedRelease,
     isInstallerFound,
     definition: findInstallerInRepository(cluster, context.files),
+    wrapperInputs: findWrapperInputs(cluster, context),
     unevaluatedInputs: selectUnevaluatedInputs(cluster, context),
   }
 }
@@ -181,19 +187,12 @@ function getTracedFacts(
   { toRelativePath }: RepositoryContext,
 ): SourceDependentFacts {
   const { name, namespace, installerObject, unreadableValues, route, gitOpsOwners = [] } = cluster
-  const wrapperInputs = cluster.wrapperChart?.readOwnInputs()
   const sourceFilePaths = new Set(listClusterFilePaths(cluster))
   return {
     name: name.value,
     namespace: namespace?.value ?? null,
     comparisonKey: getComparisonKey(cluster),
     route: route && { ...route, entryFile: toRelativePath(route.entryFile) },
-    wrapperInputs: wrapperInputs && {
-      ...wrapperInputs,
-      textsByFile: new Map(
-        [...wrapperInputs.textsByFile].map(([file, text]) => [toRelativePath(file), text]),
-      ),
-    },
     identity: {
       tool: cluster.tool,
       name: name.value,
@@ -239,6 +238,34 @@ function getSingleFileFacts(
     unreadableValueNames: new Set(),
     evaluatedFilePaths: [],
   }
+}
+
+function findWrapperInputs(
+  cluster: ImportedCluster,
+  { repository, toRelativePath }: RepositoryContext,
+): WrapperInputs | undefined {
+  const tracedCluster = cluster.tracedCluster ?? traceWithEnclosingChart(cluster, repository)
+  const inputs = tracedCluster?.wrapperChart?.readOwnInputs()
+  if (!inputs) return undefined
+  const textsByFile = new Map([...inputs.textsByFile].map(([file, text]) => [toRelativePath(file), text]))
+  return { ...inputs, textsByFile }
+}
+
+/** A file such as `values-prod.yaml` is imported on its own, but belongs to the wrapper chart around it. */
+function traceWithEnclosingChart(
+  { file, importedRelease }: ImportedCluster,
+  repository: RepositoryWithFiles,
+): TracedCluster | undefined {
+  const parsed = importedRelease.wrapperKey === undefined ? null : readValues(file.text)
+  if (!parsed?.ok) return undefined
+  let path = repository.getPath(file)
+  const values = traceJson(parsed.values, { file: path, line: 1 })
+  while (path !== '' && values.kind === 'map') {
+    path = getFolderPath(path)
+    const [cluster] = repository.listWrapperClusters(path, values)
+    if (cluster) return cluster
+  }
+  return undefined
 }
 
 /**

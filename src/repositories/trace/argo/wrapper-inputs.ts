@@ -19,8 +19,8 @@ const valuesReferencePattern =
   /(?<lookup>\b(?:index|get) \$?\w*)?\.Values\b(?<fields>[.\w]*)(?<keys>(?: "[^"\n]*")*)/g
 const definitionPattern = /\bdefine "([^"\n]*)"/g
 const inclusionPattern = /\b(?:include|template) "([^"\n]*)"/g
-/** Matches a blank line, or a YAML comment without an action of the template. */
-const emptyLinePattern = /^\s*(?:#(?!.*\{\{)|$)/
+/** Matches a blank line, a YAML comment without an action of the template, or a comment of the template. */
+const emptyLinePattern = /^\s*(?:#(?!.*\{\{)|\{\{-? ?\/\*[^*]*\*\/ ?-?\}\}\s*$|$)/
 /** Helm does not offer these files in `.Files`. */
 const chartFilePattern = /^(?:templates\/|charts\/|values\.yaml$|(?:Chart|requirements)\.(?:yaml|lock)$)/
 
