@@ -4,6 +4,7 @@ import { evaluateFiles, type RepositoryWithFiles } from './evaluate-files.ts'
 import {
   collapseTemplateProblems,
   createFailureProblem,
+  createGapProblem,
   type ImportProblem,
   listGapProblems,
 } from './import-problems.ts'
@@ -13,7 +14,7 @@ import type { ClusterWithoutLabel } from './import-file.ts'
 import { importSingleFiles, isCandidateFile } from './import-single-files.ts'
 import { importTracedCluster } from './import-traced.ts'
 import type { ImportedCluster } from './imported-cluster.ts'
-import { isEmptyLoopNote } from '../trace/installers/installer-files.ts'
+import { isEmptyLoopNote, isLongLoopNote } from '../trace/installers/installer-files.ts'
 import {
   guessClusterName,
   toNameWithWildcards,
@@ -88,7 +89,10 @@ export async function* importClustersInBatches(
       clusterProblems.push(result.problem)
       continue
     }
-    importedClusters.push(result.cluster)
+    // The cluster stands for the whole loop. It is still listed, so that a change of the loop is noticed.
+    const longLoopNote = result.cluster.importedRelease.notes.find(isLongLoopNote)
+    if (longLoopNote) clusterProblems.push(createGapProblem(result.cluster.file, longLoopNote.message))
+    else importedClusters.push(result.cluster)
     const labelledCluster = { ...result.cluster, uniqueLabel: labels[index] ?? '' }
     yield { ...emptyBatch, clusters: [labelledCluster], filesRead: estimateFilesRead(index) }
   }

@@ -268,11 +268,11 @@ function inheritLoopState(
  */
 const emptyLoopNoteMark = { kind: 'changed', pathKey: 'for_each' } as const
 
+const describeLongLoop = (): string =>
+  t`The loop has more than ${maxLoopInstances} instances, so they are not checked.`
+
 function createLoopNote({ unmergedInputs: { loopState } }: Installation): ImportNote | null {
-  if (loopState === 'too-long')
-    return createMissingValuesNote(
-      t`The loop has more than ${maxLoopInstances} instances, so they are not checked.`,
-    )
+  if (loopState === 'too-long') return createMissingValuesNote(describeLongLoop())
   if (loopState !== 'empty') return null
   const message = t`Terraform does not install this release, because count is 0 or for_each is empty.`
   return { kind: emptyLoopNoteMark.kind, path: [emptyLoopNoteMark.pathKey], message }
@@ -292,3 +292,5 @@ function addLoopNote(installation: LocatedInstallation): LocatedInstallation {
 
 export const isEmptyLoopNote = (note: ImportNote): boolean =>
   note.kind === emptyLoopNoteMark.kind && note.path[0] === emptyLoopNoteMark.pathKey
+
+export const isLongLoopNote = ({ message }: ImportNote): boolean => message === describeLongLoop()
