@@ -56,6 +56,22 @@ export const fileRules = {
     title: 'Several virtual clusters in one namespace',
     why: 'Each virtual cluster needs its own namespace on the host cluster. Since 0.25, a control plane exits at startup if it finds another one there. In 0.24, experimental.reuseNamespace still allows it.',
   },
+  sharedStore: {
+    ...fileRuleDefaults,
+    docs: ['loft-sh/vcluster issue 2782', 'loft-sh/vcluster pkg/mappings/store/backend_etcd.go@v0.36.1'],
+    id: fileRuleIds.storeShared,
+    severity: 'warning',
+    title: 'Several virtual clusters on one store',
+    why: 'Virtual clusters in one database or etcd write the same keys. Another --etcd-prefix does not separate the keys of the syncer.',
+  },
+  rejectedFormat: {
+    ...fileRuleDefaults,
+    docs: ['loft-sh/vcluster chart/values.schema.json@v0.20.0'],
+    id: fileRuleIds.valuesFormatRejected,
+    severity: 'error',
+    title: 'Values from before 0.20 for a newer chart',
+    why: 'Helm gets the values as they are written, and charts since 0.20 reject the old format. The other findings are about a converted copy.',
+  },
   /**
    * A comment or the team's file can accept a finding. This rule reports an acceptance whose finding does not
    * occur.

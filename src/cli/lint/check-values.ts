@@ -215,7 +215,10 @@ export function buildFinalFindings(
   team: TeamConfig | null,
   missingChartVersion: string | undefined,
 ): readonly Finding[] {
-  const fileFindings = applyTeamPolicyToFindings(listFileFindings(importedRelease), team)
+  const fileFindings = applyTeamPolicyToFindings(
+    [...listFileFindings(importedRelease), ...listRejectedFormatFindings(importedRelease)],
+    team,
+  )
   const isConverted = importedRelease.convertedFromDistro !== null
   const adjustedFindings = isConverted ? valueFindings.map(downgradeAfterConversion) : valueFindings
   return sortErrorsFirst([...fileFindings, ...adjustedFindings]).map((finding) =>
@@ -247,6 +250,18 @@ function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] 
     findings.push(fix ? { ...finding, fix } : finding)
   }
   return findings
+}
+
+/** The rules see only a converted copy of values from before 0.20, but Helm gets the original. */
+function listRejectedFormatFindings(importedRelease: ImportedRelease): readonly Finding[] {
+  const { convertedFromDistro, declaredChart, missingChartVersion, kind } = importedRelease
+  const hasNewerChart = declaredChart !== null || missingChartVersion !== undefined
+  // We cannot tell what vCluster Platform passes to Helm.
+  if (convertedFromDistro === null || !hasNewerChart || kind === 'platform') return []
+  const rule = fileRules.rejectedFormat
+  const message =
+    'These values have the format before 0.20, but the chart version is newer, so Helm will reject them. "vcluster-wizard convert" prints them in the current format.'
+  return [{ ...getRuleFields(rule), severity: rule.severity, paths: [], message }]
 }
 
 /** Converts a remark of the kind `unreadable` or `ignored` to a finding. */

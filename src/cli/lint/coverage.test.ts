@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { app, appSet, fluxKustomization } from '../../repositories/trace/find-clusters.fixture.ts'
 import { tryRun } from '../try-run.fixture.ts'
+import { writeHelmRelease, writeTerraform } from '../plan/installers.fixture.ts'
 
 type Files = Readonly<Record<string, string>>
 
@@ -101,4 +102,17 @@ test('a setting is not missing if values that are not checked may have it', asyn
     ].map(async (files) => /(\w+) db-datasource-required/.exec((await lint(files)).out)?.[1]),
   )
   expect(outs).toEqual(['error', 'warning', 'warning'])
+})
+
+test('a Terraform loop beyond the limit counts as not checked', async () => {
+  const { out } = await tryRun(['lint', 'repo'], { 'repo/main.tf': writeTerraform('count = 201') })
+  expect(out).toContain('1 not checked')
+})
+
+test.each([
+  { version: '0.30.0', code: 1 },
+  { version: '0.19.7', code: 0 },
+])('values from before 0.20 exit with $code under chart $version', async ({ version, code }) => {
+  const files = { 'repo/shop.yaml': writeHelmRelease('values: {storage: {size: 10Gi}}', version) }
+  expect((await tryRun(['lint', 'repo'], files)).code).toBe(code)
 })

@@ -5,6 +5,7 @@ import { sortErrorsFirst } from './check-values.ts'
 import type { LintedRelease } from './check.ts'
 import type { LintTarget } from './folder-targets.ts'
 import { findPlacement, type Placement, unknownNamespace } from './host-placement.ts'
+import { findSharedStores } from './shared-store.ts'
 
 // Finds conflicts between the virtual clusters of one repository: two in the same namespace, or two with the
 // same node port. That is an error if they are certainly on the same host cluster, and a warning if they
@@ -14,8 +15,8 @@ import { findPlacement, type Placement, unknownNamespace } from './host-placemen
 // probably the same host cluster. If `certainHostKey` is equal too, it is certainly the same.
 
 /**
- * Adds a finding to each virtual cluster that shares a namespace or a node port with another. `releases` has
- * the results of `targets`, in the same order.
+ * Adds a finding to each virtual cluster that shares a namespace, a node port or a store with another.
+ * `releases` has the results of `targets`, in the same order.
  */
 export function addSharedHostFindings(
   targets: readonly LintTarget[],
@@ -28,12 +29,15 @@ export function addSharedHostFindings(
     if (placement) placementsByRelease.set(release, placement)
   }
   const placementsByHost = groupItems([...placementsByRelease.values()], ({ likelyHostKey }) => likelyHostKey)
+  const storeFindingsByRelease = findSharedStores(releases, placementsByRelease)
 
   return releases.map((release) => {
     const placement = placementsByRelease.get(release)
-    if (!placement) return release
-    const hostPlacements = placementsByHost.get(placement.likelyHostKey) ?? []
-    return addFindings(release, listConflicts(release, placement, hostPlacements))
+    const conflicts = placement
+      ? listConflicts(release, placement, placementsByHost.get(placement.likelyHostKey) ?? [])
+      : []
+    const storeFinding = storeFindingsByRelease.get(release)
+    return addFindings(release, storeFinding ? [...conflicts, storeFinding] : conflicts)
   })
 }
 

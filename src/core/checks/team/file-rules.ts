@@ -5,6 +5,8 @@ export const fileRuleIds = {
   lineEndsDamaged: 'line-ends-damaged',
   fileNotChecked: 'file-not-checked',
   namespaceOccupied: 'namespace-occupied',
+  storeShared: 'store-shared',
+  valuesFormatRejected: 'values-format-rejected',
   chartNewerThanRules: 'chart-newer-than-rules',
   valueNotChecked: 'value-not-checked',
 } as const
