@@ -59,3 +59,9 @@ test('a plan uses them for the desired state', async () => {
   ]
   expect((await tryRun(args, files)).out).toContain('highAvailability.replicas')
 })
+
+test('deeply nested JSON is a usage error', async () => {
+  const { code, err } = await tryRun(['render', '--set-json', `a=${'['.repeat(20_000)}${']'.repeat(20_000)}`])
+  expect(err).toContain('nested more than 100 levels')
+  expect(code).toBe(2)
+})

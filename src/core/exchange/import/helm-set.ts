@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { setOwnProperty, isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
+import { describeExceededValueLimit } from '../../text/values/yaml.ts'
 
 // Parses and applies Helm's `--set` options and their variants, with the same results and errors as Helm.
 
@@ -217,11 +218,15 @@ function findJsonValueEnd(text: string, start: number): number {
 }
 
 function parseJson(text: string): Json {
+  let value: Json
   try {
-    return JSON.parse(text) as Json
+    value = JSON.parse(text) as Json
   } catch {
     throw new SetSyntaxError(t`${JSON.stringify(text.slice(0, maxShownJsonLength))} is not valid JSON`)
   }
+  const exceededLimit = describeExceededValueLimit(value)
+  if (exceededLimit !== null) throw new SetSyntaxError(exceededLimit)
+  return value
 }
 
 /**
