@@ -90,3 +90,4 @@ export {
   listInstallerFieldEffects,
 } from './fields/installer-report.ts'
 export type { UnknownReason } from './compare/compare-cluster.ts'
+export { findNewestMinorInRange } from './import/import-traced.ts'

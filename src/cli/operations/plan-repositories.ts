@@ -97,6 +97,8 @@ function getSeverityRank(cluster: AffectedCluster): number {
     if (isRenamed) return severityRanks.error
     return isUnusedValuesFile(cluster.latestSnapshot) ? severityRanks.notRunning : severityRanks.error
   }
+  // The effect is only a warning because the steps of a plan avoid it. A merge does not.
+  if (cluster.effects.some(({ name }) => name === 'kubernetes-skips')) return severityRanks.error
   // The rank is that of the worst effect. If there may be unknown effects, it is at least as bad as
   // `unknown`.
   const mildestRank = cluster.mayHaveUnknownEffects ? severityRanks.unknown : severityRanks.info

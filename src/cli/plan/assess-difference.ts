@@ -3,6 +3,7 @@ import {
   type ChangeEffect,
   assessChange,
   buildChangeHeadline,
+  prependUpgradeTitles,
   describeRejectedOldValues,
   releaseReplacedEffect,
   buildChangeRows,
@@ -177,7 +178,7 @@ function assessUpdate(
     effects: allEffects,
     changedValues: rows,
     notes,
-    title,
+    title: prependUpgradeTitles(title, releaseEffects, 'direct'),
   }
 }
 

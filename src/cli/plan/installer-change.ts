@@ -2,6 +2,7 @@ import type { ChangeEffect } from '../../core/cluster/changes/index.ts'
 import type { PlanInput } from '../../core/operate/plan/plan.ts'
 import {
   findInstallerOfOnlyRelease,
+  findNewestMinorInRange,
   listFoundationsLostFromTexts,
   listPruningEffects,
   type InstallerInput,
@@ -44,8 +45,9 @@ export function readInstallerInputs(change: LoadedChange): { before: InstallerIn
 /** Returns how a side states its chart version: exactly (`0.36.1`), as a range (`0.36.x`), or not at all. */
 function classifyChartVersion(side: LoadedChange['runningSide']): 'exact' | 'range' | 'none' {
   if (side.exactChartVersion !== null) return 'exact'
+  const resolvedRange = side.openChartVersion ? findNewestMinorInRange(side.openChartVersion) : null
   // `declaredChart` has the minor version, which a range states too.
-  return side.declaredChart === null ? 'none' : 'range'
+  return side.declaredChart === null && resolvedRange === null ? 'none' : 'range'
 }
 
 /** Completes the installer of the change with what the new side says about it. */

@@ -24,6 +24,7 @@ import {
   type PlanSide,
   readRunningSide,
   readSide,
+  resolveChangedRange,
 } from './sides.ts'
 import { getInputName } from '../input/read-input.ts'
 import { addTeamDefaults } from '../input/team-options.ts'
@@ -111,9 +112,16 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
   // give the running version.
   const runningChartVersion = sides.hasLegacyRunningValues ? oldestNonLegacyMinor : options.fromChart
   // A typed `--chart` wins over a version in the new files, but the team's default for `--chart` does not.
-  const newChartVersion = typedOptions.chart ?? getSupportedVersion(newSideWithSetFlags) ?? options.chart
+  const newChartVersion =
+    typedOptions.chart ??
+    getSupportedVersion(newSideWithSetFlags) ??
+    resolveChangedRange(newSideWithSetFlags, runningSide) ??
+    options.chart
   const { runningChart, newChart } = await loadSideCharts(
-    { fromChart: runningChartVersion, chart: newChartVersion },
+    {
+      fromChart: runningChartVersion ?? resolveChangedRange(runningSide, newSideWithSetFlags),
+      chart: newChartVersion,
+    },
     runningSide,
     newSideWithSetFlags,
   )

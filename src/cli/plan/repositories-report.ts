@@ -1,4 +1,4 @@
-import type { ChangeEffect, ChangedValueRow } from '../../core/cluster/changes/index.ts'
+import { type ChangeEffect, type ChangedValueRow, summariseEffect } from '../../core/cluster/changes/index.ts'
 import { formatPath } from '../../core/index.ts'
 import { formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
 import {
@@ -152,17 +152,36 @@ function formatSection(style: ReportStyle, title: string, items: readonly string
 /** Lists the changed settings. A sentence that applies to several virtual clusters appears only once. */
 function formatChangedSettings(style: ReportStyle, clusters: readonly AffectedCluster[]): string {
   const items = mergeClusterSentences(
-    clusters.map(({ label, notes, changedValues, changedEncryptedNames }) => ({
-      label,
+    clusters.map((cluster) => ({
+      label: cluster.label,
       texts: [
-        ...notes,
-        ...changedValues.map(describeChangedValue),
-        ...changedEncryptedNames.map(describeEncryptedChange),
+        ...cluster.notes,
+        ...cluster.changedValues.map(describeChangedValue),
+        ...describeOtherWarnings(cluster),
+        ...cluster.changedEncryptedNames.map(describeEncryptedChange),
       ],
     })),
   )
   if (items.length === 0) return ''
   return style.wrapChangedSettings(formatList(style, items))
+}
+
+/** A changed setting or field explains only its worst effect, and some effects have no setting. */
+function describeOtherWarnings({
+  change,
+  effects,
+  changedValues,
+  installerReport,
+}: AffectedCluster): readonly string[] {
+  if (change !== 'changed') return []
+  const printedText = [
+    ...changedValues.map(({ explanation }) => explanation),
+    ...installerReport.changes.map(describeInstallerChange),
+  ].join('\n')
+  const summaries = effects
+    .filter(({ severity }) => severity !== 'info')
+    .map(({ name }) => summariseEffect(name))
+  return [...new Set(summaries)].filter((summary) => !printedText.includes(summary))
 }
 
 export function describeChangedValue({ path, before, after, explanation }: ChangedValueRow): string {

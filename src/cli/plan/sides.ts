@@ -14,6 +14,7 @@ import type { PlanChangeOptions } from './options.ts'
 import { readPathOrText } from '../input/read-input.ts'
 import { loadChartVersionOrThrow } from '../input/built-in-charts.ts'
 import { printRemarksAndGetRelease } from '../input/print-remarks.ts'
+import { findNewestMinorInRange } from '../../repositories/index.ts'
 
 // A change has two sides: the running side (`--from`) and the new side (`--to`). This file reads each side,
 // and decides the chart versions and the names of the release.
@@ -120,6 +121,19 @@ export function getSupportedVersion(side: ImportedRelease): string | undefined {
   // The importer sets `declaredChart` only for a supported version.
   if (!side.declaredChart) return undefined
   return side.exactChartVersion ?? side.declaredChart.minor
+}
+
+/**
+ * Returns the minor that an installer chooses for a range such as `*`, if the other side states another
+ * version. That version must then not stand in for the range.
+ */
+export function resolveChangedRange(
+  { openChartVersion }: ImportedRelease,
+  otherSide: ImportedRelease,
+): string | undefined {
+  const otherVersion = getSupportedVersion(otherSide) ?? otherSide.openChartVersion
+  if (!openChartVersion || otherVersion === undefined || otherVersion === openChartVersion) return undefined
+  return findNewestMinorInRange(openChartVersion) ?? undefined
 }
 
 /**

@@ -79,7 +79,7 @@ function chooseChartVersion({ version, versionRange }: TracedCluster): string | 
 }
 
 /** Finds the newest known minor version in a range, which is what the tools install. */
-function findNewestMinorInRange(range: string): string | null {
+export function findNewestMinorInRange(range: string): string | null {
   // A minor version is in the range if one of its patch releases is. Only a few patch numbers need to be
   // tried: for `>=0.34.2 <0.35.5`, they are 99, 2, 5 and 0.
   const patchesToTry = [veryHighPatch, ...(range.match(patchNumberPattern) ?? []), '0']

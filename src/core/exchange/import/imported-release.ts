@@ -16,7 +16,7 @@ import type { ImportedOverrides } from './reduce-to-overrides.ts'
 import type { FoundRelease } from './found-release.ts'
 import { repairYamlForSaving } from './helm-yaml-repair.ts'
 import { createImportedValuesLocator, createSpellingLookup } from './locate-values.ts'
-import { listCompatibleMinors } from './versions/minors.ts'
+import { listCompatibleMinors, parseChartMinor } from './versions/minors.ts'
 import { readSecretContents } from './objects/references.ts'
 import { listDuplicateKeyNotes, listSourceNotes } from './notes/source-notes.ts'
 import { listUncertainStoreNotes } from './notes/backing-store-note.ts'
@@ -128,13 +128,20 @@ function buildChartAndNameFields(
   context: ImportContext,
 ): Pick<
   ImportedRelease,
-  'declaredChart' | 'targetMinor' | 'compatibleMinors' | 'release' | 'exactChartVersion' | 'unsupportedMinor'
+  | 'declaredChart'
+  | 'targetMinor'
+  | 'compatibleMinors'
+  | 'release'
+  | 'exactChartVersion'
+  | 'unsupportedMinor'
+  | 'openChartVersion'
 > {
   const { vcluster, overrides, knownSettings } = context
   const { chart, release: nameAndNamespace } = vcluster.innerRelease
   // For example, the text may name the version `0.36.1`, whose minor `0.36` we support. Or it may name the
   // range `0.19.x`, whose minor `0.19` we do not support. At most one of these two variables is set.
-  const { supportedMinor, unsupportedRangeMinor } = vcluster.chartVersion
+  const { versionText, supportedMinor, unsupportedRangeMinor } = vcluster.chartVersion
+  const isOpen = versionText !== null && parseChartMinor(versionText) === null
   return {
     declaredChart:
       supportedMinor === null ? null : { minor: supportedMinor, versionSource: chart.versionSource },
@@ -144,6 +151,7 @@ function buildChartAndNameFields(
     release: nameAndNamespace,
     // This is the version of the chart that the text installs, even if that chart is a wrapper.
     exactChartVersion: parseExactChartVersion(chart.version),
+    ...(isOpen && { openChartVersion: versionText }),
     ...(unsupportedRangeMinor !== null && { unsupportedMinor: unsupportedRangeMinor }),
   }
 }

@@ -184,6 +184,8 @@ export interface ImportedRelease {
   readonly wrapperKey?: string | undefined
   /** The exact chart version in the text, `0.35.3`; null if there is none, or only a range. */
   readonly exactChartVersion: string | null
+  /** A version that has no single minor: a range such as `*`, or a placeholder. */
+  readonly openChartVersion?: string | undefined
   /** The minor version of a range that is not supported: `0.19` for `0.19.*`. */
   readonly unsupportedMinor?: string
   /** The version in the text or its header, if it is newer than the built-in charts and has no package. */

@@ -5,6 +5,7 @@ import {
   type ChangeEffect,
   type EffectGroup,
   buildChangeHeadline,
+  prependUpgradeTitles,
   formatEffectGroupNote,
   type ChangedValueRow,
   type RenderedRelease,
@@ -48,7 +49,12 @@ export function formatPlannedChangeTitle(
   change: PlannedChange,
   changedValueRows: readonly ChangedValueRow[],
 ): string {
-  const title = `${change.name}, ${formatVersions(change)}: ${describeWorstEffect(change, changedValueRows)}`
+  const headline = prependUpgradeTitles(
+    describeWorstEffect(change, changedValueRows),
+    change.effects,
+    'stepwise',
+  )
+  const title = `${change.name}, ${formatVersions(change)}: ${headline}`
   const conditionCount = countConditions(change)
   if (conditionCount === 0) return title
   return conditionCount === 1 ? t`${title} (1 condition)` : t`${title} (${conditionCount} conditions)`
