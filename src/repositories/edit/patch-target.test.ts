@@ -42,6 +42,16 @@ test.each([
   expect(patches[0]?.text).not.toContain('Kanari')
 })
 
+test('a change beside a password in a HelmRelease gets instructions, and a distant one a patch', async () => {
+  const password = '    controlPlane: {statefulSet: {env: [{name: DB_PASSWORD, value: Kanari7}]}}\n'
+  const changeAfter = (lineCount: number) => {
+    const fields = `  values:\n${password}${'\n'.repeat(lineCount)}    logging: {encoding: json}\n`
+    return setValue({ 'oak.yaml': release('oak', fields) }, 'logging.encoding', 'console')
+  }
+  expect((await changeAfter(2)).manualInstructions.at(-1)).toContain('it would show a secret')
+  expect((await changeAfter(3)).patches[0]?.text).not.toContain('Kanari')
+})
+
 test('the text for a pull request hides values from a Secret', async () => {
   const releases = (await listClustersInFiles(filesOf(generated))).map((cluster) => cluster.importedRelease)
   expect(hideValuesFromSecrets('| Kanari\\_1 | json |', releases)).toBe('| REPLACE-ME | json |')

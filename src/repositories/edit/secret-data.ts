@@ -1,3 +1,4 @@
+import { findSecretsInAnyText } from '../../core/cluster/secrets/in-diffs.ts'
 import { normalizeFilePath } from '../../core/exchange/import/index.ts'
 import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
 import { memoizePerObject, readValues } from '../../core/index.ts'
@@ -10,9 +11,9 @@ import type { ChangedFile } from './report/markdown.ts'
 import { findUniqueHunks } from './describe-edits.ts'
 
 // A patch gets passed around, and repeats the lines near each change. With placeholders in those lines, it
-// would not apply. So a change in or beside the data of a Secret gets instructions instead.
+// would not apply. So a change in or beside a password or the data of a Secret gets instructions.
 
-/** Checks whether the patch for a file would show data of a Secret, even as an unchanged line. */
+/** Checks whether the patch for a file would show a secret, even as an unchanged line. */
 export function wouldPatchShowSecretData(
   { name, before, after }: ChangedFile,
   allFiles: readonly NamedFile[],
@@ -20,14 +21,17 @@ export function wouldPatchShowSecretData(
   // The wizard's private folder is meant to get secrets, and the steps keep it out of Git.
   if (isInSecretsFolder(name)) return false
   if (listSecretGeneratorInputs(allFiles).has(normalizeFilePath(name))) return true
-  if (!/secret/i.test(before)) return false
 
   const text = before.replace(/^\ufeff/, '')
   const { lineStarts } = indexTextPositions(text)
   const toLine = (offset: number): number => findLineIndex(lineStarts, offset) + 1
-  const dataNodes = parseYamlRoots(text).flatMap((root) => listSecretDataNodes(root, text))
+  const dataNodes = /secret/i.test(text)
+    ? parseYamlRoots(text).flatMap((root) => listSecretDataNodes(root, text))
+    : []
+  const secretSpans = [...dataNodes, ...findSecretsInAnyText(text)]
+  if (secretSpans.length === 0) return false
   return findUniqueHunks(before, after).some(({ oldStart, oldLines }) =>
-    dataNodes.some(({ start, end }) => toLine(start) < oldStart + oldLines && toLine(end - 1) >= oldStart),
+    secretSpans.some(({ start, end }) => toLine(start) < oldStart + oldLines && toLine(end - 1) >= oldStart),
   )
 }
 

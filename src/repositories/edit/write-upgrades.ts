@@ -128,7 +128,7 @@ async function addManualInstructions(
     instructions.push(t`To change the others too, choose All at the top of Apply.`)
   }
   if (wouldShowSecretData(draft, context.request))
-    instructions.push(t`There is no patch, because it would show the data of a Secret.`)
+    instructions.push(t`There is no patch, because it would show a secret.`)
   progress.howToApplyByUpgradeId.set(upgrade.id, describeManualEdit(instructions))
   // Only the instructions of the last required upgrade are kept. For example, the files are at 0.34, and the
   // upgrades to 0.35 and 0.36 are both manual. Nothing has patched the files in between, so the instructions
