@@ -22,7 +22,7 @@ import { renderRelease } from './render-release.ts'
 
 const renderUsage = `Prints the Kubernetes objects that Helm would create.
 
-Usage: vcluster-wizard render [options]
+Usage: vcluster-wizard render [FILE] [options]
        vcluster-wizard render --batch < requests > answers`
 
 const renderDetails = `The JSON output is {"docs": [{"source", "object"}], "config", "configHash"}. With --explain, each of the docs also has
@@ -53,8 +53,12 @@ export const renderCommand = defineCommand({
   usage: renderUsage,
   options: renderCommandOptions,
   details: renderDetails,
-  run: async (options, io) => {
-    if (!options.batch) return printManifests(options, io)
+  allowPositionals: true,
+  run: async (options, io, paths) => {
+    // `lint` checks several arguments separately, so merging them here would surprise.
+    if (paths.length > (options.file ? 0 : 1))
+      throw new UsageError('render takes one file; to merge several, pass each with --file')
+    if (!options.batch) return printManifests(paths.length > 0 ? { ...options, file: paths } : options, io)
     await runBatch(io, 'render')
     return 0
   },
