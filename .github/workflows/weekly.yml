@@ -77,7 +77,7 @@ jobs:
         run: bash scripts/test/drills/lab.sh stop "$RUNNER_TEMP/lab"
   rehearsal:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
