@@ -1,6 +1,6 @@
 "use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./core-import.cjs"),t=require("./core-yaml.cjs"),n=require("./core-render.cjs"),r=require("./cli-common.cjs"),i=require("./command.cjs"),a=require("./cli-messages.cjs"),o=require("./load-release.cjs"),s=require("./render2.cjs"),c=require("./render-release.cjs");var l={...s.r,output:{...r.m([`yaml`,`json`]),describeInvalidValue:r.g},hideSecrets:{type:`flag`,help:`replace secrets and the data of Secrets by REPLACE-ME: for a review, not to install`},batch:r.l},u=r.n({usage:`Prints the Kubernetes objects that Helm would create.
 
-Usage: vcluster-wizard render [options]
+Usage: vcluster-wizard render [FILE] [options]
        vcluster-wizard render --batch < requests > answers`,options:l,details:`The JSON output is {"docs": [{"source", "object"}], "config", "configHash"}. With --explain, each of the docs also has
 "origins": [{"path", "settings", "role", "isYours"}], of which the longest matching path applies.
 
@@ -12,7 +12,7 @@ A line of a batch is {"id", "chart", "values"} and optionally "release": {"name"
 {"id", "docs", "config", "configHash"}, or {"id", "error": {"kind", "message", "path"}} with a kind of
 "yaml" (unreadable), "schema" (not allowed) or "template" (the chart fails).
 
-Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`,run:async(e,t)=>e.batch?(await r.T(t,`render`),0):d(e,t)});async function d(t,n){let{output:r,hideSecrets:o}=t;if(r===`json`&&o)throw new a.t(`--hide-secrets takes only --output yaml`);let c=await s.t(t,n);if(!c.ok)return 1;if(r===`json`)return await i.i(n,`${a.i(c.output,2)}
+Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`,allowPositionals:!0,run:async(e,t,n)=>{if(n.length>+!e.file)throw new a.t(`render takes one file; to merge several, pass each with --file`);return e.batch?(await r.T(t,`render`),0):d(n.length>0?{...e,file:n}:e,t)}});async function d(t,n){let{output:r,hideSecrets:o}=t;if(r===`json`&&o)throw new a.t(`--hide-secrets takes only --output yaml`);let c=await s.t(t,n);if(!c.ok)return 1;if(r===`json`)return await i.i(n,`${a.i(c.output,2)}
 `),0;let l=c.output.docs,u=t.explain?await f():e.Mr;if(o){let e=l.map(e=>p(e,n));await n.out(u(e))}else await i.i(n,u(l));return 0}async function f(){let{formatYamlWithOrigins:e}=await Promise.resolve().then(()=>require("./origins.cjs"));return e}function p(e,{secrets:t}){if(!e.object)return e;let r=n.d(e.object).values;return t?{...e,object:t.redactJson(r)}:{...e,object:r}}var m={...r.S,name:{type:`string`,argument:`NAME`,help:`virtual cluster to use, if the file contains several`}},h=r.n({usage:`Prints only the values that differ from the chart defaults, in the order of the chart.
 
 Usage: vcluster-wizard values -f FILE [options]`,options:m,details:`Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`,run:(e,t)=>g(e,t)});async function g(n,r){if(n.file===void 0)throw new a.t(`--file is missing`);let s=await o.a(r,n,i.n),{kubeVersion:l}=i.n,u=c.t(r,s,{isUpgrade:!1,kubeVersion:l,arePlaceholdersFilled:!1});if(!u)return 1;let{catalog:d}=s.chart,f=t.ct(d.defaults,u.values),p=e.Nr(d,f);return await i.i(r,s.replaceInWholeFile(p)),0}exports.renderCommand=u,exports.valuesCommand=h;
