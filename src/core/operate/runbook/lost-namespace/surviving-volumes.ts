@@ -169,12 +169,12 @@ export function buildSwitchVolumesBlock(context: RunbookContext): RunbookBlock {
         'a claim did not get the chosen volume. It must not request more than the size of that volume.',
       ),
     ),
-    shellCode`echo 'The backing store runs on its old data.'`,
+    shellCode`echo 'The backing store runs on the chosen volumes.'`,
   )
   return runbookBlock.titledCommand(
     t`Switch to the old data`,
     script,
-    t`You should see "The backing store runs on its old data". After an error or an interruption, run the block again.`,
+    t`You should see "The backing store runs on the chosen volumes". After an error or an interruption, run the block again.`,
   )
 }
 
