@@ -29,7 +29,7 @@ import {
   type RunbookBlock,
   type RunbookSection,
   runbookBlock,
-  kubectl,
+  buildGetIfExistsCommand,
 } from './write.ts'
 import { buildSqliteFileRestoreBlocks } from './stores/sqlite-file.ts'
 import { chooseChartLabelSource } from './deployed-version.ts'
@@ -235,12 +235,10 @@ function buildValuesBackupCommands(context: RunbookContext): readonly PrintedCom
   if (!getInstallerOperations(installer).takesValuesFile) return []
   const printValuesCommand = buildReleaseHelmCommand(context, 'get values', ['--output', 'yaml'])
   // The version is read from the cluster, because a saved runbook outlives upgrades.
-  const printChartLabelCommand = kubectl(
+  const printChartLabelCommand = buildGetIfExistsCommand(
     context,
-    'get',
     chooseChartLabelSource(context).kindAndName,
-    ['--ignore-not-found'],
-    ['--output', 'jsonpath={.metadata.labels.chart}'],
+    'jsonpath={.metadata.labels.chart}',
   )
   return buildSaveValuesCommands(context, printValuesCommand, printChartLabelCommand)
 }

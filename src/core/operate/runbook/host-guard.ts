@@ -136,14 +136,15 @@ function buildObjectsExistGuard(query: PrintedCommand, message = releaseGuardMes
  * installation may have created only a Service or a ServiceAccount.
  */
 function buildReleaseQueryArgs(releaseName: ShellWord): readonly CommandPart[] {
-  return [
-    'sts,deploy,pod,pvc,svc,sa',
-    ['--output', 'name'],
-    ['--selector', concatShellWords('app in (vcluster,vcluster-etcd),release=', releaseName)],
-  ]
+  return ['sts,deploy,pod,pvc,svc,sa', ['--output', 'name'], buildReleaseSelector(releaseName)]
 }
 
-function addGuardToBlock(block: RunbookCommandBlock, guard: PrintedCommand): RunbookCommandBlock {
+export const buildReleaseSelector = (releaseName: ShellWord): CommandPart => [
+  '--selector',
+  concatShellWords('app in (vcluster,vcluster-etcd),release=', releaseName),
+]
+
+export function addGuardToBlock(block: RunbookCommandBlock, guard: PrintedCommand): RunbookCommandBlock {
   const { text, programCalls } = prependShellCheck(guard, block)
   return { ...block, text, programCalls }
 }

@@ -95,6 +95,13 @@ export const kubectl = (
 ): PrintedCommand =>
   kubectlWithoutNamespace(target, verb, ...parts, ['--namespace', target.config.release.namespace])
 
+/** Builds a command that prints an object of the namespace in a format, or nothing if it does not exist. */
+export const buildGetIfExistsCommand = (
+  target: CommandTarget,
+  object: CommandPart,
+  output: string,
+): PrintedCommand => kubectl(target, 'get', object, ['--ignore-not-found'], ['--output', output])
+
 /** A section of the runbook. Its ID is unique and stable. */
 export interface RunbookSection {
   readonly id: string

@@ -1,5 +1,4 @@
 import { t } from '../../../../i18n/index.ts'
-import { buildExecCommandForImage } from '../../../chart/facts/image-programs.ts'
 import type { Workload } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import {
@@ -23,7 +22,12 @@ import {
 import { read } from '../../../text/values/tree.ts'
 import { buildRemainsExistGuard } from '../host-guard.ts'
 import { readObjectName, type RunbookContext } from '../runbook-context.ts'
-import { buildReaderPod, findBackupCronJob, formatRcloneFolder } from '../stores/backup-job.ts'
+import {
+  buildReaderPod,
+  findBackupCronJob,
+  formatRcloneFolder,
+  buildVolumeReaderCommands,
+} from '../stores/backup-job.ts'
 import {
   buildCreateObjectCommand,
   getWorkFilePath,
@@ -200,17 +204,14 @@ function buildBindCommands(context: RunbookContext, name: string): readonly Prin
 function buildDownloadCommands(context: RunbookContext, pod: string): readonly PrintedCommand[] {
   const file = wordWithShellVariables('$file')
   const download = getWorkFilePath('download')
-  const printFile = buildExecCommandForImage('busybox', 'cat', concatShellWords('/backups/', file))
+  const { listBackupsCommand, printBackupCommand } = buildVolumeReaderCommands(file)
   return [
-    assignShellVariable(
-      'files',
-      kubectl(context, 'exec', pod, buildExecCommandForImage('busybox', 'ls', '/backups')),
-    ),
+    assignShellVariable('files', kubectl(context, 'exec', pod, listBackupsCommand)),
     buildLoopOverVariable(
       'file',
       'files',
       shellCode`case "$file" in */*) continue ;; *.db | *.tar.gz) ;; *) continue ;; esac`,
-      kubectl(context, 'exec', pod, printFile, redirectToFile(download)),
+      kubectl(context, 'exec', pod, printBackupCommand, redirectToFile(download)),
       buildShellCommand('mv', download, concatShellWords(`${getLocalFolder(context)}/`, file)),
     ),
   ]

@@ -13,10 +13,9 @@ import {
   declarePlaceholderVariable,
   indentCommands,
   pipeCommands,
-  prependShellCheck,
   shellCode,
 } from '../../../text/shell/compose.ts'
-import { buildRemainsExistGuard } from '../host-guard.ts'
+import { buildRemainsExistGuard, addGuardToBlock } from '../host-guard.ts'
 import type { RunbookContext } from '../runbook-context.ts'
 import { listMemberClaims } from '../stores/etcd.ts'
 import {
@@ -33,7 +32,13 @@ import {
   buildReserveVolumeCommands,
   buildRetainVolumeCommands,
 } from '../stores/workload-volumes.ts'
-import { kubectl, kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../write.ts'
+import {
+  kubectl,
+  kubectlWithoutNamespace,
+  type RunbookBlock,
+  runbookBlock,
+  buildGetIfExistsCommand,
+} from '../write.ts'
 import { buildNotTerminatingCheck } from './namespace.ts'
 
 // Gives the volumes that outlived a namespace to its new claims. The user names them in `$VOLUMES`, because
@@ -129,13 +134,7 @@ const isBoundVolumeChosen = shellCode`printf '%s\n' $(echo ${wordWithShellVariab
 
 /** Runs commands for each `$claim` of the backing store, with its current volume, if any, in `$bound`. */
 function loopOverDataClaims(context: RunbookContext, ...commands: readonly PrintedCommand[]): PrintedCommand {
-  const readVolume = kubectl(
-    context,
-    'get',
-    claimRef,
-    ['--ignore-not-found'],
-    ['--output', 'jsonpath={.spec.volumeName}'],
-  )
+  const readVolume = buildGetIfExistsCommand(context, claimRef, 'jsonpath={.spec.volumeName}')
   return buildLoopOverWords(
     'claim',
     listDataClaims(context),
@@ -217,8 +216,6 @@ export function addReusedStoreGuard(
       block.programCalls.some((call) => matchesProgramCall(call, 'kubectl scale')),
   )
   return blocks.map((block) =>
-    block === stopBlock && block.kind === 'command'
-      ? { ...block, ...prependShellCheck(guard, block) }
-      : block,
+    block === stopBlock && block.kind === 'command' ? addGuardToBlock(block, guard) : block,
   )
 }

@@ -39,7 +39,7 @@ import { buildExecCommandForImage } from '../../../chart/facts/image-programs.ts
  */
 interface BackupReaderCommands {
   readonly listBackupsCommand: CommandPart
-  /** Prints the backup whose name the user has put into `$BACKUP`. */
+  /** Prints the backup whose name is in a shell variable. */
   readonly printBackupCommand: CommandPart
 }
 
@@ -80,7 +80,7 @@ export function buildScheduledBackupDownload(context: RunbookContext): readonly 
   const isS3 = backupSettings.storage === 's3'
   const { listBackupsCommand, printBackupCommand } = isS3
     ? buildS3ReaderCommands(backupSettings.bucket, context.config.release.namespace)
-    : buildVolumeReaderCommands()
+    : buildVolumeReaderCommands(backupToRestoreVariable)
   const listScript = buildFailFastSubshell(...buildReaderPodCommands(context, cronJob, [listBackupsCommand]))
   const blocks = [
     runbookBlock.introduction(
@@ -114,10 +114,10 @@ function buildS3ReaderCommands(bucketUrl: string, namespace: string): BackupRead
   }
 }
 
-function buildVolumeReaderCommands(): BackupReaderCommands {
+export function buildVolumeReaderCommands(fileName: ShellWord): BackupReaderCommands {
   const imageKind = 'busybox'
   const folder = '/backups'
-  const backupFile = concatShellWords(`${folder}/`, backupToRestoreVariable)
+  const backupFile = concatShellWords(`${folder}/`, fileName)
   return {
     listBackupsCommand: buildExecCommandForImage(imageKind, 'ls', folder),
     printBackupCommand: buildExecCommandForImage(imageKind, 'cat', backupFile),

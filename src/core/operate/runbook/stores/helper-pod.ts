@@ -11,6 +11,7 @@ import {
   type TemporaryPod,
 } from './procedure.ts'
 import { busyboxRepositoryAndTag } from '../../../chart/generators/backup-job.ts'
+import { defaultRegistrySettingPath } from '../../../cluster/topology/images/images.ts'
 
 // A restore must change files on the volume of a stopped backing store. This file has the commands for the
 // temporary pod that mounts the volume.
@@ -43,11 +44,7 @@ export function buildHelperPod(
 function chooseHelperImage(context: RunbookContext): string {
   const backupCronJob = findBackupCronJob(context)
   if (!backupCronJob) return 'busybox:stable'
-  const mirror = read.string(context.view.effectiveValues, [
-    'controlPlane',
-    'advanced',
-    'defaultImageRegistry',
-  ])
+  const mirror = read.string(context.view.effectiveValues, defaultRegistrySettingPath)
   return (
     findImageByContainerNames(backupCronJob, ['shell']) ||
     `${mirror || 'docker.io'}/${busyboxRepositoryAndTag}`

@@ -17,9 +17,15 @@ import {
   prependShellCheck,
   shellCode,
 } from '../../../text/shell/compose.ts'
-import { buildRemainsExistGuard } from '../host-guard.ts'
+import { buildRemainsExistGuard, buildReleaseSelector } from '../host-guard.ts'
 import { getSecretAndLeaseNames, type RunbookContext } from '../runbook-context.ts'
-import { kubectl, kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../write.ts'
+import {
+  kubectl,
+  kubectlWithoutNamespace,
+  type RunbookBlock,
+  runbookBlock,
+  buildGetIfExistsCommand,
+} from '../write.ts'
 import { buildRenameToBackupCommands, getWorkFilePath, runWithWorkFolder } from './procedure.ts'
 
 // The commands that save the Secret with the certificates of a virtual cluster, and put it back after its
@@ -68,7 +74,7 @@ export function buildPutCertificatesBackBlocks(context: RunbookContext): readonl
     ),
     runbookBlock.titledCommand(
       t`Restart with the old certificates`,
-      kubectl(context, 'delete', 'pod', ['--selector', `app in (vcluster,vcluster-etcd),release=${name}`]),
+      kubectl(context, 'delete', 'pod', buildReleaseSelector(name)),
       t`If you scaled the control plane to 0, and it still has its data, scale it up again.`,
     ),
   ]
@@ -112,10 +118,7 @@ function buildNewInstallationCheck(context: RunbookContext): readonly PrintedCom
   const service = `service/${context.config.release.name}`
   return [
     assignShellVariable('secret_time', buildReadFileCommand(timeOutput)),
-    assignShellVariable(
-      'service_time',
-      kubectl(context, 'get', service, ['--ignore-not-found'], ['--output', timeOutput]),
-    ),
+    assignShellVariable('service_time', buildGetIfExistsCommand(context, service, timeOutput)),
     buildShellAssertion(
       shellCode`test -z "$service_time" || { test -n "$secret_time" && expr "$service_time" '>' "$secret_time" >/dev/null; }`,
       'this virtual cluster was not installed again after these certificates were issued. Check the file and the context.',
@@ -130,13 +133,7 @@ function buildNewInstallationCheck(context: RunbookContext): readonly PrintedCom
 function buildNotInUseCheck(context: RunbookContext): readonly PrintedCommand[] {
   const { kindAndName } = context.controlPlane
   const selector = `vcluster.loft.sh/managed-by=${context.config.release.name},vcluster.loft.sh/namespace!=kube-system`
-  const readReplicas = kubectl(
-    context,
-    'get',
-    kindAndName,
-    ['--ignore-not-found'],
-    ['--output', 'jsonpath={.spec.replicas}'],
-  )
+  const readReplicas = buildGetIfExistsCommand(context, kindAndName, 'jsonpath={.spec.replicas}')
   return [
     assignShellVariable(
       'workloads',

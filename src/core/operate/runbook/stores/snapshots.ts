@@ -15,7 +15,7 @@ import {
   shellCode,
 } from '../../../text/shell/compose.ts'
 import { isEffectiveSettingTrue, type RunbookContext } from '../runbook-context.ts'
-import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
+import { kubectl, type RunbookBlock, runbookBlock, buildGetIfExistsCommand } from '../write.ts'
 import {
   type BackupProcedures,
   backupToRestoreVariable,
@@ -152,7 +152,7 @@ export function buildLabelFirstClaimCommands(context: RunbookContext): readonly 
   const [claimName] = claimNamesPerPod.flat()
   if (claimName === undefined) return []
   const claimRef = `pvc/${claimName}`
-  const findCommand = kubectl(context, 'get', claimRef, ['--ignore-not-found'], ['--output', 'name'])
+  const findCommand = buildGetIfExistsCommand(context, claimRef, 'name')
   const labelPatch = JSON.stringify({ metadata: { labels: matchLabels } })
   const labelCommand = kubectl(context, 'patch', claimRef, ['--patch', labelPatch])
   return [assignShellVariable('claim', findCommand), shellCode`test -z "$claim" || ${labelCommand}`]

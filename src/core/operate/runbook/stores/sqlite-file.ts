@@ -15,7 +15,7 @@ import {
   shellCode,
 } from '../../../text/shell/compose.ts'
 import type { RunbookContext } from '../runbook-context.ts'
-import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
+import { kubectl, type RunbookBlock, runbookBlock, buildGetIfExistsCommand } from '../write.ts'
 import { sqliteFolder } from './damaged-database.ts'
 import { buildHelperPod } from './helper-pod.ts'
 import {
@@ -94,10 +94,7 @@ export function buildSqliteFileRestoreBlocks(context: RunbookContext): readonly 
 /** Sets `$claim` to the phase of the claim, followed by a time if it is being deleted. */
 function buildReadClaimStateCommand(context: RunbookContext, claimName: string): PrintedCommand {
   const output = 'jsonpath={.status.phase}{.metadata.deletionTimestamp}'
-  return assignShellVariable(
-    'claim',
-    kubectl(context, 'get', `pvc/${claimName}`, ['--ignore-not-found'], ['--output', output]),
-  )
+  return assignShellVariable('claim', buildGetIfExistsCommand(context, `pvc/${claimName}`, output))
 }
 
 /**
@@ -134,10 +131,7 @@ function buildRecreateClaimCommands(context: RunbookContext, claimName: string):
     dataVolume?.kind === 'claims' && buildClaimFromTemplate(context, dataVolume.templateName, claimName)
   return [
     shellCode`case "$claim" in *Z) ${waitForDeletion} ;; esac`,
-    assignShellVariable(
-      'found',
-      kubectl(context, 'get', claimRef, ['--ignore-not-found'], ['--output', 'name']),
-    ),
+    assignShellVariable('found', buildGetIfExistsCommand(context, claimRef, 'name')),
     claim
       ? shellCode`${existsTest} || ${buildCreateObjectCommand(context, JSON.stringify(claim))}`
       : buildShellAssertion(
