@@ -673,18 +673,14 @@ test('the page changes its config only by dispatching actions', () => {
   ).toEqual([])
 })
 
-/** Dynamic imports count towards cycles only in the page. */
-const countsForCycles = (file: string, { lazy }: Import): boolean => !lazy || file.startsWith('app/')
-
-test('there are no import cycles, not even of types', () => {
+test('there are no import cycles, not even through types or dynamic imports', () => {
   const state = new Map<string, 'open' | 'done'>()
   const cycles: string[] = []
   const visit = (file: string, trail: readonly string[]): void => {
     if (state.get(file) === 'done') return
     if (state.get(file) === 'open') return void cycles.push([...trail, file].join(' -> '))
     state.set(file, 'open')
-    for (const item of graph.get(file) ?? [])
-      if (item.file && countsForCycles(file, item)) visit(item.file, [...trail, file])
+    for (const item of graph.get(file) ?? []) if (item.file) visit(item.file, [...trail, file])
     state.set(file, 'done')
   }
   for (const file of files) visit(file, [])

@@ -1,4 +1,4 @@
-import { loadCatalog } from '../../../src/core/chart/catalog/catalog.ts'
+import { loadCatalog } from '../../../src/core/chart/catalog/load-catalog.ts'
 import { builtInFactsByMinor } from '../../../src/core/chart/facts/support.ts'
 import { toMinor } from '../../../src/core/text/formats/minor.ts'
 import { readImages, readSupportDates } from '../add-version/sources.ts'

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { getCatalogOfExactVersion, loadCatalog } from '../../../src/core/chart/catalog/catalog.ts'
+import { getCatalogOfExactVersion } from '../../../src/core/chart/catalog/catalog.ts'
+import { loadCatalog } from '../../../src/core/chart/catalog/load-catalog.ts'
 import { canRenderChartExactly } from '../../../src/core/chart/catalog/seen-releases.ts'
 import { openChartPackage } from '../../../src/core/chart/package/open-package.ts'
 import { toMinor } from '../../../src/core/text/formats/minor.ts'

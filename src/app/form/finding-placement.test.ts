@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadCatalog } from '../../core/chart/catalog/catalog.ts'
+import { loadCatalog } from '../../core/chart/catalog/load-catalog.ts'
 import { defaultConfig, type Finding, type JsonObject, deriveValuesOnly } from '../../core/index.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { listFieldFindings, placeFindings, endOfStepAnchor } from './finding-placement.ts'

@@ -1,4 +1,4 @@
-import { type Catalog, getCatalogOfExactVersion, loadCatalog } from './catalog/catalog.ts'
+import { type Catalog, getCatalogOfExactVersion, loadBuiltInCatalog } from './catalog/catalog.ts'
 import { prepareValidation, validateValues } from './catalog/validate.ts'
 import type { Chart, RenderInput, RenderResult } from './render/chart.ts'
 import type { ChartTemplates, Template } from './render/context.ts'
@@ -69,7 +69,7 @@ async function loadListedRelease(packageId: string): Promise<LoadedChart | null>
 }
 
 async function loadBuiltInChart(minor: string): Promise<LoadedChart | null> {
-  const [catalog, templates] = await Promise.all([loadCatalog(minor), loadTemplates(minor)])
+  const [catalog, templates] = await Promise.all([loadBuiltInCatalog(minor), loadTemplates(minor)])
   return catalog && templates && { catalog, chart: createBuiltInChart(catalog, templates) }
 }
 

@@ -1,4 +1,4 @@
-import { loadCatalog } from './catalog/catalog.ts'
+import { loadCatalog } from './catalog/load-catalog.ts'
 import { type KubernetesObject, createContext, HelmError } from './render/context.ts'
 import type { Json, JsonObject } from '../text/json.ts'
 import { loadTemplates } from './load-version.ts'

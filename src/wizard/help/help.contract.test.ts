@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { loadCatalog } from '../../core/chart/catalog/load-catalog.ts'
 import { formatWildcardPath } from '../../core/chart/catalog/schema.ts'
 import { listStepFields, valueEditingSteps } from '../steps/field-index.ts'
 import { findHelpText, findHelpEntry, helpTables } from './index.ts'

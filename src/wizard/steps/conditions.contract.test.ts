@@ -1,5 +1,6 @@
 import { describe as suite, expect, test } from 'vitest'
-import { loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { loadCatalog } from '../../core/chart/catalog/load-catalog.ts'
 import { findChartSetting } from '../../core/chart/catalog/fields.ts'
 import { type Config, defaultConfig } from '../../core/config.ts'
 import { type JsonObject, deriveValuesOnly } from '../../core/index.ts'

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { type Catalog, loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { type Catalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { loadCatalog } from '../../core/chart/catalog/load-catalog.ts'
 import { findChartSetting, type ChartSetting } from '../../core/chart/catalog/fields.ts'
 import { findHelpText } from '../help/index.ts'
 import { wizardStepOutlines } from './index.ts'

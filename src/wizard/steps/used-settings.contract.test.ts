@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { loadCatalog } from '../../core/chart/catalog/load-catalog.ts'
 import { findFormLocations, valueEditingSteps } from './field-index.ts'
 import { listSyncedKinds } from './workloads/synced-kinds.ts'
 

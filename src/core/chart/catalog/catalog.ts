@@ -99,12 +99,10 @@ export const chartMinorsNewestStableFirst: readonly string[] = [
   ...releaseCandidateMinors,
 ]
 
-/** Loads the catalog of a built-in minor version (`0.36`) or of a listed package's ID; otherwise null. */
-export async function loadCatalog(minor: string): Promise<Catalog | null> {
+/** Returns null unless this minor version, such as `0.36`, is built in. */
+export async function loadBuiltInCatalog(minor: string): Promise<Catalog | null> {
   const importer = Object.hasOwn(catalogImporters, minor) ? catalogImporters[minor] : undefined
-  if (importer) return (await importer()).default as Catalog
-  const { loadListedChart } = await import('../releases/load-listed.ts')
-  return (await loadListedChart(minor))?.catalog ?? null
+  return importer ? ((await importer()).default as Catalog) : null
 }
 
 /**

@@ -1,5 +1,6 @@
 import { beforeAll, describe as suite, expect, it } from 'vitest'
-import { type Catalog, loadCatalog, chartMinorsNewestFirst } from './catalog.ts'
+import { type Catalog, chartMinorsNewestFirst } from './catalog.ts'
+import { loadCatalog } from './load-catalog.ts'
 import { findChartSetting, isCertainTypo } from './fields.ts'
 import { loadLifetimeLookup } from './lifetimes.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'

@@ -11,7 +11,8 @@ import {
   setAtPath,
   unsetAtPath,
 } from '../../text/values/tree.ts'
-import { type Catalog, loadCatalog, chartMinorsNewestFirst } from './catalog.ts'
+import { type Catalog, chartMinorsNewestFirst } from './catalog.ts'
+import { loadCatalog } from './load-catalog.ts'
 import { findChartSetting, listSchemaKeys, supportsSetting } from './fields.ts'
 import { migrateValues } from './migrate.ts'
 import { applyMove } from './moves.ts'

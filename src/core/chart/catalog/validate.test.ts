@@ -1,7 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
 import { computeEffectiveValues } from '../../text/values/coalesce.ts'
-import { type Catalog, loadCatalog, chartMinorsNewestFirst } from './catalog.ts'
+import { type Catalog, chartMinorsNewestFirst } from './catalog.ts'
+import { loadCatalog } from './load-catalog.ts'
 import { validateValues } from './validate.ts'
 import { endsOf, isExhaustive } from '../../../testing/test-depth.setup.ts'
 

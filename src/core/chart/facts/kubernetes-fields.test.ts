@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { loadCatalog, chartMinorsNewestFirst, type Catalog } from '../catalog/catalog.ts'
+import { chartMinorsNewestFirst, type Catalog } from '../catalog/catalog.ts'
+import { loadCatalog } from '../catalog/load-catalog.ts'
 import { findChartSetting } from '../catalog/fields.ts'
 import {
   formatWildcardPath,

@@ -4,10 +4,10 @@ import { t } from '../../../i18n/index.ts'
 import {
   type Catalog,
   chartMinorsNewestStableFirst,
-  loadCatalog,
   chartMinorsNewestFirst,
   type UserChart,
 } from '../catalog/catalog.ts'
+import { loadCatalog } from '../catalog/load-catalog.ts'
 import type { HelmRejection } from '../catalog/validate.ts'
 import type { Chart, Manifest } from '../render/chart.ts'
 import { configYamlBySecret } from '../render/manifests.ts'

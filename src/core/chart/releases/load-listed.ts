@@ -2,7 +2,7 @@ import {
   type Catalog,
   chartMinorsNewestFirst,
   getCatalogOfExactVersion,
-  loadCatalog,
+  loadBuiltInCatalog,
 } from '../catalog/catalog.ts'
 import type { LoadedChart } from '../render-config.ts'
 import { type ChartSource, getChartSource, findListedChart } from './chart-source.ts'
@@ -43,7 +43,7 @@ async function openEntry(source: ChartSource, entry: ListedChart): Promise<Liste
   // The hash in the ID differs if the file is not the listed one.
   if (opened?.catalog.minor === entry.id) return applyEntry(opened, entry)
 
-  const builtInCatalog = await loadCatalog(minor)
+  const builtInCatalog = await loadBuiltInCatalog(minor)
   if (!builtInCatalog) return null
   const exactCatalog = getCatalogOfExactVersion(builtInCatalog, entry.version)
   const schema = getSchemaOfExactVersion(exactCatalog)

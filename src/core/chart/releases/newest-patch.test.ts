@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { chartMinorsNewestFirst, loadCatalog } from '../catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../catalog/catalog.ts'
+import { loadCatalog } from '../catalog/load-catalog.ts'
 import { describeChartDoubt } from '../catalog/seen-releases.ts'
 import { adviseVersion } from '../facts/support.ts'
 import { loadChartOfMinor } from '../load-version.ts'

@@ -1,4 +1,4 @@
-import { loadCatalog } from '../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../chart/catalog/load-catalog.ts'
 import { loadKnownSettingsTree, loadLifetimeLookup } from '../../chart/catalog/lifetimes.ts'
 import type { EditorChartData } from './typed-setting.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadCatalog } from '../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../chart/catalog/load-catalog.ts'
 import { deriveTopology } from '../../cluster/topology/topology.ts'
 import { type Release, defaultConfig } from '../../config.ts'
 import type { Json, JsonObject } from '../../text/json.ts'

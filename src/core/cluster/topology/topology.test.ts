@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadCatalog } from '../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../chart/catalog/load-catalog.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { type Topology, deriveTopology } from './topology.ts'

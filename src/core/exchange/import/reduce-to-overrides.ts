@@ -1,5 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { type Catalog, chartMinorsNewestStableFirst, loadCatalog } from '../../chart/catalog/catalog.ts'
+import { type Catalog, chartMinorsNewestStableFirst } from '../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../chart/catalog/load-catalog.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { setOwnProperty, isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { minimiseOverrides } from '../../text/values/coalesce.ts'

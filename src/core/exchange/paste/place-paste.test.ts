@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { mergeRepeatedKeys } from '../../text/merge/merge-repeated-keys.ts'
-import { loadCatalog } from '../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../chart/catalog/load-catalog.ts'
 import { buildMergeFix } from '../../checks/text-findings.ts'
 import { placePaste } from './place-paste.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { applyPatch } from '../../apply.ts'
-import { loadCatalog } from '../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../chart/catalog/load-catalog.ts'
 import { defaultConfig, type Edit } from '../../config.ts'
 import { buildValuesFileText } from './file-text.ts'
 import type { Json } from '../../text/json.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { loadCatalog } from '../../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../../chart/catalog/load-catalog.ts'
 import { type KnownSettingsTree, loadKnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { findChildForSegment } from '../../../text/values/pattern-tree.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'

@@ -1,5 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { chartMinorsNewestStableFirst, loadCatalog } from '../../../chart/catalog/catalog.ts'
+import { chartMinorsNewestStableFirst } from '../../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../../chart/catalog/load-catalog.ts'
 import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { minimiseOverrides } from '../../../text/values/coalesce.ts'

@@ -1,5 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { chartMinorsNewestFirst, loadCatalog } from '../../../chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../../chart/catalog/load-catalog.ts'
 import { getLatestPatchVersion } from '../../../chart/catalog/later-patches.ts'
 import { compareVersions, parseVersion } from '../../../text/go/semver.ts'
 import { hasExternalPlaceholder } from '../../../text/values/placeholders.ts'

@@ -1,4 +1,5 @@
-import { chartMinorsNewestStableFirst, loadCatalog } from '../../../chart/catalog/catalog.ts'
+import { chartMinorsNewestStableFirst } from '../../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../../chart/catalog/load-catalog.ts'
 import { type KnownSettingsTree, loadKnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { memoizePerObject } from '../../../text/memoize-per-object.ts'
 import { findChildForSegment } from '../../../text/values/pattern-tree.ts'

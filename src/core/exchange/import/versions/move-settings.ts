@@ -1,5 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { type Catalog, loadCatalog } from '../../../chart/catalog/catalog.ts'
+import type { Catalog } from '../../../chart/catalog/catalog.ts'
+import { loadCatalog } from '../../../chart/catalog/load-catalog.ts'
 import { type KnownSettingsTree, loadKnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { migrateValues, type SettingMove } from '../../../chart/catalog/migrate.ts'
 import { applyMove, findSettingMove } from '../../../chart/catalog/moves.ts'
