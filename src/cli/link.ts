@@ -28,12 +28,13 @@ import { describeUnknownChart, loadChartVersion } from './input/built-in-charts.
 import { readLines } from './input/read-input.ts'
 import { printRemarksAndGetRelease } from './input/print-remarks.ts'
 import { buildConfigWithoutValues } from './lint/config-without-values.ts'
+import { addFileArgument } from './options/file-argument.ts'
 
 // The command `link`, which encodes a configuration as the fragment of a share link, or decodes one.
 
 const usage = `Prints the fragment of a share link: the part after the # in the address of the wizard.
 
-Usage: vcluster-wizard link [options]
+Usage: vcluster-wizard link [FILE] [options]
        vcluster-wizard link --decode FRAGMENT
        vcluster-wizard link --batch < requests > answers`
 
@@ -80,10 +81,11 @@ export const linkCommand = defineCommand({
   usage,
   options: linkOptions,
   details,
-  run: async (options, io) => {
+  allowPositionals: true,
+  run: async (options, io, paths) => {
     if (options.decode !== undefined) return printDecodedLink(options.decode, io)
     if (options.batch) return printBatchAnswers(io)
-    return printNewLink(options, io)
+    return printNewLink(addFileArgument('link', options, paths), io)
   },
 })
 

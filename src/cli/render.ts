@@ -16,6 +16,7 @@ import { renderOptionsWithExplainFlag, renderObjects } from './operations/render
 import type { OptionTable, OptionValues } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import { renderRelease } from './render-release.ts'
+import { addFileArgument } from './options/file-argument.ts'
 
 // Two commands that render the chart, and so reject the same values as Helm. `render` prints the resulting
 // Kubernetes objects, and `values` prints the values without the chart defaults.
@@ -55,10 +56,7 @@ export const renderCommand = defineCommand({
   details: renderDetails,
   allowPositionals: true,
   run: async (options, io, paths) => {
-    // `lint` checks several arguments separately, so merging them here would surprise.
-    if (paths.length > (options.file ? 0 : 1))
-      throw new UsageError('render takes one file; to merge several, pass each with --file')
-    if (!options.batch) return printManifests(paths.length > 0 ? { ...options, file: paths } : options, io)
+    if (!options.batch) return printManifests(addFileArgument('render', options, paths), io)
     await runBatch(io, 'render')
     return 0
   },

@@ -26,6 +26,7 @@ describe('help and usage', () => {
     [['render', '--colour'], "Unknown option '--colour'"],
     [['values', 'file.yaml'], 'Unexpected argument'],
     [['render', 'a.yaml', 'b.yaml'], 'render takes one file'],
+    [['link', 'a.yaml', '-f', 'b.yaml'], 'link takes one file'],
     [['render', '-o', 'xml'], '"xml"'],
     [['render', '--chart', '0.19'], `0.20 to ${chartMinorsNewestFirst[0]}`],
     [['render', '--chart', '0.19.0'], '"0.19.0"'],
@@ -184,4 +185,10 @@ describe('render --batch', () => {
   it('prints nothing for empty input', async () => {
     expect(await tryRun(['render', '--batch'], { '-': '' })).toEqual({ code: 0, out: '', err: '' })
   })
+})
+
+test.each(['render', 'link'])('%s reads a file with and without -f', async (command) => {
+  const files = { 'v.yaml': 'controlPlane: {ingress: {enabled: true}}' }
+  const withOption = await tryRun([command, '-f', 'v.yaml'], files)
+  expect(await tryRun([command, 'v.yaml'], files)).toEqual({ ...withOption, code: 0 })
 })

@@ -46,7 +46,7 @@ export const helmSetOptions = {
 export const chartsOption = {
   type: 'string',
   argument: 'FOLDER',
-  help: 'chart packages as "helm pull" saves them, for versions that are not built in',
+  help: 'chart packages as "helm pull" saves them; they add versions, and replace built-in charts of the same version',
 } as const satisfies OptionTable[string]
 
 /** The values, and the chart that they are for. */
