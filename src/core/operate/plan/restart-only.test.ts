@@ -15,6 +15,20 @@ test.each(['helm', 'argo-cd', 'flux', 'terraform'] as const)(
   },
 )
 
+test.each([
+  { key: 'env', value: [{ name: 'ETCD_AUTO_COMPACTION_RETENTION', value: '1h' }], isOptional: false },
+  { key: 'resources.limits.memory', value: '6Gi', isOptional: true },
+])(
+  "before a change of etcd's $key, the backup is optional: $isOptional",
+  async ({ key, value, isOptional }) => {
+    const etcd = { 'controlPlane.backingStore.etcd.deploy.enabled': true }
+    const changed = { ...etcd, [`controlPlane.backingStore.etcd.deploy.statefulSet.${key}`]: value }
+    const plan = await planBetween(['0.36', nestedValues(etcd)], ['0.36', nestedValues(changed)])
+    const backups = plan.stepsForDisplay.filter(({ id }) => id === 'back-up')
+    expect(backups.map((step) => step.isOptional === true)).toEqual([isOptional])
+  },
+)
+
 test('the optional backup pauses and resumes Argo CD by itself', async () => {
   const { stepsForDisplay: steps } = await planBetween(
     ['0.36', {}],

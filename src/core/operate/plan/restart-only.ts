@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { listUserChangedPaths } from '../../cluster/changes/changed-settings.ts'
 import type { EffectId } from '../../cluster/changes/effect-kinds.ts'
+import type { Path } from '../../text/json.ts'
 import { buildDataBackupBlocks } from '../runbook/back-up.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
 import { buildChangeSteps } from './steps/change-steps.ts'
@@ -71,9 +72,13 @@ function onlyRestartsPods({ from, to, effects, undoMethod, targetVersionLabel }:
 /** Another program or flag can rewrite the data, as encryption at rest does. No effect shows that. */
 const programKeys: ReadonlySet<unknown> = new Set(['image', 'version', 'command', 'args', 'extraArgs'])
 
+/** etcd also reads each of its flags from a variable. */
+const isEtcdVariable = (path: Path): boolean => path.includes('etcd') && path.includes('env')
+
 function mayChangeStoredData({ from, to }: Pick<PlannedUpgrade, 'from' | 'to'>): boolean {
   return listUserChangedPaths(from, to).some(
-    (path) => path[0] === 'controlPlane' && path.some((key) => programKeys.has(key)),
+    (path) =>
+      path[0] === 'controlPlane' && (path.some((key) => programKeys.has(key)) || isEtcdVariable(path)),
   )
 }
 
