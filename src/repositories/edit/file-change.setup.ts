@@ -60,6 +60,8 @@ export function afterGitApply(
       execFileSync('git', ['-c', 'core.autocrlf=false', 'apply', '-p1', '--whitespace=nowarn'], {
         cwd,
         input: text,
+        // Git's message then goes only into the error, which some tests expect.
+        stdio: 'pipe',
       })
     return files.map((file) => ({ ...file, text: readFileSync(join(cwd, file.name), 'utf8') }))
   } finally {

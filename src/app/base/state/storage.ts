@@ -1,7 +1,8 @@
 import { isObject, type Json, type JsonObject } from '../../../core/index.ts'
 
 // Wrappers around local storage and session storage that never throw, and the keys under which drafts and
-// page URLs are stored.
+// page URLs are stored. While the page is prerendered, `window` is missing, but Node has a `localStorage` that
+// prints a warning.
 
 /** All draft keys start like this. Drafts that are already stored would be lost if it changed. */
 export const draftStorageKeyPrefix = 'vcluster-wizard.draft.2.'
@@ -21,7 +22,7 @@ export type WriteResult = 'saved' | 'full' | 'blocked'
 /** Reads from local storage; null if the key is missing or storage is blocked. */
 export function readLocalStorage(key: string): string | null {
   try {
-    return localStorage.getItem(key)
+    return window.localStorage.getItem(key)
   } catch {
     // Blocked storage is treated like empty storage.
     return null
@@ -31,7 +32,7 @@ export function readLocalStorage(key: string): string | null {
 /** Writes to local storage, which all tabs and later visits share. */
 export function writeLocalStorage(key: string, text: string): WriteResult {
   try {
-    localStorage.setItem(key, text)
+    window.localStorage.setItem(key, text)
     return 'saved'
   } catch (error) {
     const isQuotaExceeded = error instanceof DOMException && error.name === 'QuotaExceededError'
@@ -41,7 +42,7 @@ export function writeLocalStorage(key: string, text: string): WriteResult {
 
 export function removeFromLocalStorage(key: string): void {
   try {
-    localStorage.removeItem(key)
+    window.localStorage.removeItem(key)
   } catch {
     // Blocked storage has nothing to remove.
   }
@@ -74,7 +75,7 @@ export function writeSessionStorage(key: string, text: string | null): boolean {
 /** Lists the keys in local storage that start with a prefix. */
 export function listLocalStorageKeys(prefix: string): readonly string[] {
   try {
-    return Object.keys(localStorage).filter((key) => key.startsWith(prefix))
+    return Object.keys(window.localStorage).filter((key) => key.startsWith(prefix))
   } catch {
     return []
   }
