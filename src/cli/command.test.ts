@@ -55,7 +55,7 @@ const rejectedText = 'controlPlane:\n  statefulSet:\n    replicas: 3\n    image:
 
 const rejected = { ok: false, kind: 'schema', message: 'Wrong.' } as const
 
-describe('describeRefusal', () => {
+describe('describeRejection', () => {
   test.each<[string, RejectedValues, string[]]>([
     ['no place', rejected, ['v.yaml: Wrong.']],
     [
@@ -91,7 +91,7 @@ describe('describeRefusal', () => {
   })
 })
 
-describe('nativeCodec', () => {
+describe('nodeJsEncodings', () => {
   test.each([
     ['', '', 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855'],
     ['abc', 'YWJj', 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad'],

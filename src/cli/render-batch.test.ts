@@ -2,7 +2,7 @@ import { describe, expect, it, test } from 'vitest'
 import { createObjectSchema, parseWithSchema } from '../core/text/requests/fields.ts'
 import { toRenderAnswer, renderLines, renderRequestFields } from './render-batch.ts'
 
-describe('answer', () => {
+describe('toRenderAnswer', () => {
   test.each([
     ['values', 'yaml'],
     ['schema', 'schema'],
@@ -44,7 +44,7 @@ const defaults = {
   values: '',
 }
 
-describe('requestFields', () => {
+describe('renderRequestFields', () => {
   test.each([
     ['all fields', complete, complete],
     ['only the chart', { chart: '0.36' }, defaults],
@@ -63,7 +63,7 @@ describe('requestFields', () => {
   })
 })
 
-describe('answerLines', () => {
+describe('renderLines', () => {
   test.each([
     ['', null, 'yaml', undefined],
     ['{"id":"a",', null, 'yaml', undefined],

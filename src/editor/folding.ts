@@ -5,7 +5,7 @@ import type { Editor } from './create-editor.ts'
 // which takes effect at once. Monaco's commands for folding would wait until it has analysed a new text, so a
 // long block would be visible for a moment, and then the lines would jump.
 
-/** How Monaco 0.57 saves its folds. */
+/** How Monaco saves its folds. */
 interface FoldingState {
   readonly collapsedRegions?: readonly {
     readonly startLineNumber: number

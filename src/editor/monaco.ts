@@ -1,6 +1,6 @@
 /**
  * Monaco with only the features that a YAML editor needs. This is the only module that imports the library.
- * The deep import paths match Monaco 0.57.
+ * The deep import paths can change with any version of Monaco.
  */
 import * as monaco from 'monaco-editor/editor'
 // The `suggest` feature contains only the list, not the keys and commands that open it.

@@ -55,7 +55,7 @@ describe('fillCache', () => {
   })
 })
 
-describe('dropOlder', () => {
+describe('deleteOldCaches', () => {
   const names = [`vcluster-wizard:${scope}:1`, `vcluster-wizard:${scope}sub/:1`, 'of another site']
   const own = `vcluster-wizard:${scope}:2`
   test.each([
@@ -71,7 +71,7 @@ describe('dropOlder', () => {
   })
 })
 
-describe('answer', () => {
+describe('respondFromCache', () => {
   test('requests the rules of a team again, and keeps the last ones for offline use', async () => {
     const server = online()
     const { site } = makeSite('1', server)

@@ -84,7 +84,7 @@ describe('coverage', () => {
   })
 })
 
-describe('titleAt', () => {
+describe('findTranslatedSettingTitle', () => {
   test('knows everything that has help', () => {
     expect(help.filter(({ path }) => !findTranslatedSettingTitle(segments(path)))).toEqual([])
   })
@@ -104,7 +104,7 @@ describe('titleAt', () => {
   })
 })
 
-describe('helpAt', () => {
+describe('findHelpText', () => {
   test.each(['', 'no.such.setting', '__proto__', 'constructor', 'sync.toHost.toString'])(
     'finds nothing for %j',
     (path) => {

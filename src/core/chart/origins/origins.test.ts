@@ -36,7 +36,7 @@ describe('the settings of a field', () => {
   })
 })
 
-describe('withOrigins', () => {
+describe('attachOrigins', () => {
   const manifests = [
     { source: 'a', object: { kind: 'A' } },
     { source: 'b', object: { kind: 'B', map: { x: 1, y: 2 }, text: 'one\ntwo\n' } },
@@ -77,7 +77,7 @@ describe('withOrigins', () => {
   )
 })
 
-describe('explainedYaml', () => {
+describe('formatYamlWithOrigins', () => {
   const yours: FieldOrigin = { path: ['n'], settings: [['a']], role: 'value', isYours: true }
   const commented = (object: JsonObject, ...origins: FieldOrigin[]): string[] =>
     formatYamlWithOrigins([{ source: 'a', object, origins }])

@@ -38,7 +38,7 @@ const tolerations = `${scheduling}      tolerations:\n`
 
 const sets = 'controlPlane:\n  statefulSet:\n'
 
-describe('completionsAt', () => {
+describe('listCompletions', () => {
   beforeAll(async () => {
     language = await languageOf('0.36')
     older = await languageOf('0.25')
@@ -187,7 +187,7 @@ function over(source: string): Hover | null {
   return findHover(text, offset, language)
 }
 
-describe('hoverAt', () => {
+describe('findHover', () => {
   beforeAll(async () => {
     language = await languageOf('0.36')
   })

@@ -16,7 +16,7 @@ import {
 } from './print.ts'
 import { HelmError } from './helm-error.ts'
 
-describe('plain', () => {
+describe('printAndParseUnquoted', () => {
   test.each<[Json | undefined, Json]>([
     ['standard', 'standard'],
     ['ghcr.io/loft-sh/vcluster-pro:0.36.1', 'ghcr.io/loft-sh/vcluster-pro:0.36.1'],
@@ -87,7 +87,7 @@ describe('plain', () => {
   })
 })
 
-describe('doubleQuoted', () => {
+describe('printAndParseInQuotes', () => {
   test.each([
     ['plain text', 'plain text'],
     ['', ''],
@@ -112,7 +112,7 @@ describe('doubleQuoted', () => {
   )
 })
 
-describe('formatFloat', () => {
+describe('formatGoFloat', () => {
   test.each([
     [0, '0'],
     [-0, '-0'],
@@ -141,7 +141,7 @@ describe('formatFloat', () => {
   })
 })
 
-describe('printValue', () => {
+describe('toGoString', () => {
   test.each<[Json | undefined, string, string | null, string]>([
     ['x', 'x', 'x', 'x'],
     ['', '', '', ''],
@@ -158,7 +158,7 @@ describe('printValue', () => {
   })
 })
 
-describe('toInt', () => {
+describe('coerceToInt', () => {
   test.each<[Json | undefined, number]>([
     [3, 3],
     [3.9, 3],
@@ -187,7 +187,7 @@ describe('toInt', () => {
   })
 })
 
-describe('truthy', () => {
+describe('isTruthyInGo', () => {
   test.each<[Json | undefined, boolean]>([
     [undefined, false],
     [null, false],

@@ -70,7 +70,7 @@ describe('fromYaml', () => {
   })
 })
 
-describe('readEvents', () => {
+describe('readYamlEvents', () => {
   test.each([
     [
       'a closing bracket below its key',

@@ -4,7 +4,7 @@ import { computeEffectiveValues, mergeValuesInOrder, minimiseOverrides } from '.
 import { anyTree } from './tree.arbitrary.ts'
 import { diffValues, unsetAtPath } from './tree.ts'
 
-describe('coalesce', () => {
+describe('computeEffectiveValues', () => {
   it.each([
     ['maps merge deeply', { a: { b: 1, c: 2 } }, { a: { c: 3, d: 4 } }, { a: { b: 1, c: 3, d: 4 } }],
     ['lists replace', { a: [1, 2] }, { a: [3] }, { a: [3] }],
@@ -50,7 +50,7 @@ describe('coalesce', () => {
   })
 })
 
-describe('minimise', () => {
+describe('minimiseOverrides', () => {
   it.each([
     ['what equals a default goes', { a: 1, b: { c: 2 } }, { a: 1, b: { c: 2 } }, {}],
     ['what differs stays', { a: 1, b: { c: 2, d: 3 } }, { b: { c: 2, d: 4 } }, { b: { d: 4 } }],

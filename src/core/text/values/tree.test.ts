@@ -5,7 +5,7 @@ import { diffValues, isSameJson, getAtPath, setAtPath, unsetAtPath } from './tre
 
 const tree = { a: { 'x.y': 1, list: [{ k: 1 }, 2] }, s: 'text' }
 
-describe('get', () => {
+describe('getAtPath', () => {
   it.each([
     [[], tree],
     [['a', 'x.y'], 1],
@@ -21,7 +21,7 @@ describe('get', () => {
   })
 })
 
-describe('set', () => {
+describe('setAtPath', () => {
   it.each([
     ['replaces', ['s'], 1, { ...tree, s: 1 }],
     ['makes missing maps', ['n', '0', 'm'], 1, { ...tree, n: { '0': { m: 1 } } }],
@@ -69,7 +69,7 @@ describe('set', () => {
   })
 })
 
-describe('unset', () => {
+describe('unsetAtPath', () => {
   it.each([
     ['removes a key', tree, ['s'], { a: tree.a }],
     ['removes a list item', tree, ['a', 'list', '0'], { ...tree, a: { 'x.y': 1, list: [2] } }],
@@ -99,7 +99,7 @@ describe('unset', () => {
   })
 })
 
-describe('diff', () => {
+describe('diffValues', () => {
   it.each([
     ['equal', { a: { b: [1] } }, { a: { b: [1] } }, []],
     ['a leaf', { a: { b: 1, c: 2 } }, { a: { b: 3, c: 2 } }, [{ path: ['a', 'b'], before: 1, after: 3 }]],

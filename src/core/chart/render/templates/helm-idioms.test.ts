@@ -32,7 +32,7 @@ it('rejects a hyphen after quotes', () => {
   expect(() => emulateLegacyPluginMergeBug([quoted, { name: 'b', ...mounts('y') }])).toThrow(HelmError)
 })
 
-describe('singleQuoted', () => {
+describe('emulateSingleQuotedValue', () => {
   it.each([
     ['registry.k8s.io/etcd:3.6.8-0', 'registry.k8s.io/etcd:3.6.8-0'],
     ['a # b: "c"', 'a # b: "c"'],

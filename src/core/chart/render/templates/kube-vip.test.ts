@@ -4,7 +4,7 @@ import { addKubeVipCapabilities } from './kube-vip.ts'
 
 const both = ['NET_ADMIN', 'NET_RAW']
 
-describe('withKubeVip', () => {
+describe('addKubeVipCapabilities', () => {
   it.each([
     [{}, { capabilities: { add: both } }],
     [

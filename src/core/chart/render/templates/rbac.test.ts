@@ -248,7 +248,7 @@ const x = () => 'x'
 
 const y = () => 'y'
 
-describe('revise', () => {
+describe('replaceRemoveOrInsertEntries', () => {
   it.each([
     ['replaces in place', { b: x }, { a, b: x, c }],
     ['removes', { a: null }, { b, c }],

@@ -192,7 +192,7 @@ describe('the config Secret', () => {
   })
 })
 
-describe('configYaml', () => {
+describe('renderConfigYaml', () => {
   it('equals toYaml of the whole tree, however often and in whatever order sections are reused', () => {
     const sections = fc.dictionary(fc.stringMatching(/^[a-z][A-Za-z0-9]{0,6}$/), fc.jsonValue(), {
       maxKeys: 6,

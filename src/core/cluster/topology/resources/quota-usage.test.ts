@@ -17,7 +17,7 @@ const claim = (storageClassName: string): JsonObject => ({
 })
 const template = { spec: { containers: [{}] } }
 
-describe('quotaShare', () => {
+describe('computeQuotaUsage', () => {
   it.each<[string, JsonObject, pods: number, requests: number, limits: number]>([
     ['the defaults of the LimitRange', { kind: 'Deployment', spec: { replicas: 2, template } }, 2, 0.5, 2],
     ['a limit as the missing request', pod({ containers: [limited('2')] }), 1, 2, 2],

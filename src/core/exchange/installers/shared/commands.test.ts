@@ -110,7 +110,7 @@ describe('commands', () => {
     ).not.toContain('kube-version'))
 })
 
-describe('helmCommand', () => {
+describe('buildHelmInstallOrUpgrade', () => {
   test('a first install creates the namespace', () =>
     expect(
       buildHelmInstallOrUpgrade({ name: 'my-vcluster', namespace: 'team-x', isUpgrade: false }, '0.36.1')
