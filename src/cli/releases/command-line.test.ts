@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest'
+import { endsOf } from '../../testing/test-depth.setup.ts'
 import { tryRun } from '../try-run.fixture.ts'
 import release10 from './release-1.0.0.json'
 import release12 from './release-1.2.0.json'
 import release13 from './release-1.3.0.json'
 import release14 from './release-1.4.0.json'
 import release15 from './release-1.5.2.json'
+import release16 from './release-1.6.0.json'
 
 // Version 1.0.0 has the library of the fourth release, and promised its command line too. Each JSON file has
 // what that build printed.
@@ -18,13 +20,16 @@ function fieldsOf(value: unknown, path = ''): readonly string[] {
   return Object.entries(value).flatMap(([key, inner]) => fieldsOf(inner, path ? `${path}.${key}` : key))
 }
 
-describe.each([
+const releases = [
   ['1.0.0', release10],
   ['1.2.0', release12],
   ['1.3.0', release13],
   ['1.4.0', release14],
   ['1.5.2', release15],
-])('as in %s,', (_, recorded) => {
+  ['1.6.0', release16],
+] as const
+
+describe.each(endsOf(releases))('as in %s,', (_, recorded) => {
   test.each(Object.entries(recorded.options))('%s has its options', async (command, options) => {
     const { out, code } = await tryRun([command, '--help'])
     expect(code).toBe(0)

@@ -33,7 +33,7 @@ const recorded = (name: string): unknown[] =>
     .map((line): unknown => JSON.parse(line))
 
 /** With what each release read from its links. */
-const saved = ['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.2'].flatMap(
+const saved = ['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.2', '1.6.0'].flatMap(
   (version) => recorded(`saved-${version}`) as Line[],
 )
 
@@ -79,6 +79,7 @@ test.each([
   ['production of 1.3.0', 'Region', 'region', 'eu'],
   ['production of 1.4.0', 'Region', 'region', 'eu'],
   ['production of 1.5.2', 'Region', 'region', 'eu'],
+  ['production of 1.6.0', 'Region', 'region', 'eu'],
 ])('%s takes an edit of %s, and has nothing left to fill in', (id, title, key, text) => {
   const edited = filled(draftOf(id), title, text)
   expect(readBackupJobSettings(edited.overrides)).toEqual({
@@ -95,6 +96,11 @@ test.each([
   // SQLite has no budgets, so the click writes those of today.
   const { overrides } = clicked(draftOf(id), 'store: deployed-etcd')
   expect(withoutBudgetManifest(overrides, 'coredns')).toEqual(draftOf(before).overrides)
+})
+
+test('a draft of 1.6.0 that left etcd for SQLite returns to its values, with the backup job', () => {
+  const { overrides } = clicked(draftOf('switched-store of 1.6.0'), 'store: deployed-etcd')
+  expect(overrides).toEqual(draftOf('production of 1.6.0').overrides)
 })
 
 test.each([
