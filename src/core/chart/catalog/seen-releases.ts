@@ -20,7 +20,7 @@ import { findBuiltInVersion } from '../releases/newest-patch.ts'
 const lastFullySeenMinor = '0.36'
 
 /** See "Reconstructed charts" in docs/accuracy.md. */
-const reconstructedVersions = new Set(['0.37.7', '0.38.0'])
+export const reconstructedVersions: ReadonlySet<string> = new Set(['0.37.7', '0.38.0'])
 
 /** Matches a final version such as `0.31.1`, but not `0.31.1-rc.1`. */
 const finalVersionPattern = /^\d+\.\d+\.\d+$/
