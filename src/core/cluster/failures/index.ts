@@ -31,3 +31,4 @@ export {
   judgeWorstCaseSurvival,
   packWorkloadTightly,
 } from './worst-case.ts'
+export { findNodeShortage } from './shortage.ts'

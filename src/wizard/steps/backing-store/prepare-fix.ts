@@ -6,10 +6,12 @@ import {
   type ConfigPatch,
   type Config,
 } from '../../../core/index.ts'
+import { findNodeShortage } from '../../../core/cluster/failures/index.ts'
 import { type ActionEnvironment, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/change-answer.ts'
-import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
-import { getReplicasPath } from '../../form/pod-components.ts'
+import { updateSetUps } from '../../actions/update-set-ups.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
+import { countComponentReplicas, getReplicasPath } from '../../form/pod-components.ts'
 import { nodeFailuresQuestion } from '../high-availability/node-failures-question.ts'
 import { backingStoreQuestion } from './choice.ts'
 import { keepOneStore } from './keep-one-store.ts'
@@ -64,10 +66,14 @@ export function answerQuestionsImpliedByFix(
     return { answeredConfig, remainingPatch: patch }
   }
 
-  // 2. The fix adds replicas to the control plane and to etcd. That answers "Nodes that may fail".
-  if (scalesUpControlPlaneAndEtcd(topologyBeforeFix, topologyAfterFix)) {
-    const answeredConfig = changeAnswer(config, nodeFailuresQuestion, oneFailureAnswer, environment)
-    return { answeredConfig, remainingPatch: patch }
+  // 2. The fix adds replicas to the control plane, with or without etcd. That answers "Nodes that may fail".
+  if (scalesUpControlPlaneAndEtcd(topologyBeforeFix, topologyAfterFix))
+    return { answeredConfig: answerOneFailure(config, environment), remainingPatch: patch }
+  if (hasHostCluster && onlyScalesUpControlPlane(config, patch, topologyAfterFix, environment)) {
+    const answeredConfig = answerOneFailure(config, environment)
+    // With too few nodes, the anti-affinity of the answer would leave the new replicas Pending.
+    const shortage = findNodeShortage(answeredConfig, buildFormState(answeredConfig, environment).view)
+    if (!shortage) return { answeredConfig, remainingPatch: patch }
   }
 
   // 3. Any other fix answers at most "Backing store". Most fixes keep the store, so the config stays as it
@@ -90,6 +96,39 @@ function scalesUpControlPlaneAndEtcd(before: Topology, after: Topology): boolean
   const scalesUpControlPlane = before.controlPlaneReplicas === 1 && after.controlPlaneReplicas > 1
   const scalesUpEtcd = before.etcdReplicas === 1 && after.etcdReplicas > 1
   return scalesUpControlPlane && scalesUpEtcd
+}
+
+/** A fix that corrects a misspelt key or a quoted number does not count: it must change nothing else. */
+function onlyScalesUpControlPlane(
+  config: Config,
+  { edits = [] }: ConfigPatch,
+  after: Topology,
+  environment: ActionEnvironment,
+): boolean {
+  const replicasPath = getReplicasPath('controlPlane')
+  if (edits.length !== 1 || edits[0]?.path.join('.') !== replicasPath) return false
+  // The answer would replace SQLite or an existing volume, which the fix does not ask for.
+  if (after.declaredStore === 'sqlite' || after.dataVolumeKind === 'volume') return false
+  const { effectiveValues } = buildFormState(config, environment).view
+  return getDottedValue(effectiveValues, replicasPath) === 1 && after.controlPlaneReplicas > 1
+}
+
+/** Answers "One node may fail", but keeps higher replica counts, such as 5 etcd members. */
+function answerOneFailure(config: Config, environment: ActionEnvironment): Config {
+  const before = buildFormState(config, environment)
+  const answeredConfig = changeAnswer(config, nodeFailuresQuestion, oneFailureAnswer, environment)
+  let after = buildFormState(answeredConfig, environment)
+  // The saved values of the answer may let replicas share a node, which would defeat the fix.
+  if (nodeFailuresQuestion.areAnswerSettingsEdited?.(after)) {
+    const rewrittenConfig = nodeFailuresQuestion.applyAnswer(after, oneFailureAnswer, environment)
+    after = buildFormState(rewrittenConfig, environment)
+  }
+  const edits = (['etcd', 'coredns'] as const).flatMap((component) => {
+    const oldCount = countComponentReplicas(before.view.effectiveValues, component)
+    const isReduced = countComponentReplicas(after.view.effectiveValues, component) < oldCount
+    return isReduced ? [buildSetOrUnsetEdit(getReplicasPath(component), oldCount)] : []
+  })
+  return updateSetUps(answeredConfig, applyEditsToConfig(after, edits), environment)
 }
 
 /** Switches from SQLite to another store, and answers "One node may fail". */

@@ -117,6 +117,28 @@ test('the fix for SQLite with several replicas is the answer One', () => {
   expect(resultOf(clicked(fixed, 'failures: none'))).toEqual(resultOf(small))
 })
 
+test.each([
+  { store: 'embedded-etcd', dnsReplicas: 1, shape: 'embedded-etcd 3 2' },
+  { store: 'deployed-etcd', dnsReplicas: 4, shape: 'deployed-etcd 3 3 4' },
+])('with $store, "Use 3 replicas" adds no warning and removes no pod', ({ store, dnsReplicas, shape }) => {
+  const single = clicked(firstVisit(), `store: ${store}`, 'nodes-coredns: if-possible', 'failures: none')
+  const from = typed(single, `${podComponentPaths.coredns}.replicas`, dnsReplicas)
+  const { patch = {} } = viewOf(from).findings.find(({ rule }) => rule === 'ha-single-production')?.fix ?? {}
+  const fixed = acted(from, { type: 'fix', patch })
+  expect(faultsOf(fixed).filter((rule) => !faultsOf(from).includes(rule))).toEqual([])
+  expect(shapeOf(fixed)).toBe(shape)
+})
+
+test('on a single node, "Use 3 replicas" leaves no pod Pending', () => {
+  const single = clicked(firstVisit(), 'store: embedded-etcd', 'failures: none')
+  const from = applyPatch(single, { cluster: { nodes: 1 } })
+  const fixed = acted(from, {
+    type: 'fix',
+    patch: { edits: [{ op: 'set', path: replicas.split('.'), value: 3 }] },
+  })
+  expect([shapeOf(fixed), viewOf(fixed).nodeShortage]).toEqual(['embedded-etcd 3 1', null])
+})
+
 test('a quota that came first does not halve the CPU limit of the control plane', () => {
   expect(resultOf(clicked(small, 'quota: on', 'failures: one'))).toEqual(
     resultOf(clicked(small, 'failures: one', 'quota: on')),
