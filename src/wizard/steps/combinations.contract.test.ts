@@ -198,6 +198,7 @@ test.each<[string, Partial<Combination>, readonly string[], number]>([
   ['CoreDNS on any node', { coredns: [2, 'none', 'none'] }, ['coredns crowded'], 0],
   ['a preference for etcd', { etcd: [3, 'preferred', 'none'] }, ['etcd crowded'], 0],
   ['4 members on hard disks', { etcd: [4, 'required', 'none'], disk: 'st1' }, ['etcd even', 'etcd slow'], 1],
+  ['4 members in 3 zones', { etcd: [4, 'none', '3 zones'] }, ['etcd crowded', 'etcd even'], 0],
   ['3 members on 2 nodes', { host: '2 pasted nodes' }, ['controlPlane pending', 'etcd pending'], 0],
 ])('the judge and the wizard agree about %s', (_, change, faults, failures) => {
   const combination = { ...sound, ...change }

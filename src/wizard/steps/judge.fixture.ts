@@ -58,7 +58,20 @@ function configIn(objects: readonly unknown[]): unknown {
   return at(load(atob(data['config.yaml'] ?? '')), 'controlPlane')
 }
 
-/** Null if the number of nodes is not known: each replica then has a node and a zone of its own. */
+/**
+ * Each replica gets a node. A host cluster with only `minDomains` zones satisfies the values, so there are no
+ * more than that. Without `minDomains`, each node has its own zone.
+ */
+function assumeNodes(workloads: readonly { replicas: number; pod: unknown }[]): JudgedNodes {
+  const nodeCount = Math.max(2, ...workloads.map(({ replicas }) => replicas))
+  const minDomains = workloads
+    .flatMap(({ pod }) => listAt(pod, 'topologySpreadConstraints'))
+    .map((rule) => Number(at(rule, 'minDomains') ?? 0))
+  const zoneCount = Math.max(0, ...minDomains) || nodeCount
+  return Array.from({ length: nodeCount }, (_, node) => `${node % zoneCount}`)
+}
+
+/** `known` is null if the number of nodes is not known. */
 export function judge(objects: readonly unknown[], known: JudgedNodes | null): readonly JudgedComponent[] {
   const config = configIn(objects)
   const [store = 'sqlite'] = ['etcd.deploy', 'etcd.embedded', 'etcd.external', 'database.external'].filter(
@@ -79,9 +92,7 @@ export function judge(objects: readonly unknown[], known: JudgedNodes | null): r
     ...(etcd ? [workload('etcd', etcd, true)] : []),
     workload('coredns', { spec: { replicas: at(dns, 'replicas'), template: { spec: dns } } }, false),
   ]
-  const nodes =
-    known ??
-    Array.from({ length: Math.max(2, ...workloads.map((candidate) => candidate.replicas)) }, (_, n) => `${n}`)
+  const nodes = known ?? assumeNodes(workloads)
   return workloads.map(({ part, holdsData, replicas, pod, claim }) => {
     const isEtcd = holdsData && store !== 'sqlite'
     const isSplit = holdsData && !isEtcd && replicas > 1
