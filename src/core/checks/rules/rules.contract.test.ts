@@ -2,8 +2,10 @@ import { describe as suite, expect, test } from 'vitest'
 import { applyPatch } from '../../apply.ts'
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { findChartSetting } from '../../chart/catalog/fields.ts'
+import { isNewerThanChart } from '../../chart/catalog/other-versions.ts'
 import type { Config } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
+import { isPathPrefix } from '../../text/values/tree.ts'
 import { buildExampleConfig } from '../engine/example-config.ts'
 import { catalogOf, chartsOf, derivedFindings, fixesOf, quickFindings } from './examples.fixture.ts'
 import { rules } from './index.ts'
@@ -155,9 +157,21 @@ function faultsOfMessages(found: readonly Finding[]): readonly string[] {
   return Object.entries(faults).flatMap(([fault, some]) => some.map((text) => `${fault}: ${text}`))
 }
 
+/** The rule finds the fault, but the user gets an error instead: this chart does not have the setting yet. */
+function isRejectedAsTooNew(rule: Rule, config: Config): boolean {
+  const rejectedPaths = run(config)
+    .filter(({ severity }) => severity === 'error')
+    .flatMap(({ paths }) => paths)
+    .filter((path) => isNewerThanChart(config.chart, path))
+  return quickFindings(config, [rule])
+    .flatMap(({ paths }) => paths)
+    .some((path) => rejectedPaths.some((rejected) => isPathPrefix(rejected, path)))
+}
+
 function faultsOfBadExample(rule: Rule, config: Config): readonly string[] {
   const found = own(rule, config)
-  if (found.length === 0) return [`A bad example is not reported: ${show(config)}`]
+  if (found.length === 0 && !isRejectedAsTooNew(rule, config))
+    return [`A bad example is not reported: ${show(config)}`]
   return [
     ...faultsOfPaths(rule, config),
     ...faultsOfMessages(found),
