@@ -34,6 +34,7 @@ import {
   type Control,
   controlsOf,
   faultsOf,
+  filled,
   firstVisit,
   inputOf,
   resultOf,
@@ -119,7 +120,9 @@ test('an answer keeps its promise', () => expect(wander(anyMove, keepsPromise)).
 function thereAndBack(config: Config, [first, second]: readonly [Move, Move]): Trial {
   const [control, answer] = clickOf(config, first) ?? []
   if (!control?.chosen || answer === undefined || !control.answers.includes(control.chosen)) return null
-  const route = [answer, pick(control.answers, second.answer) ?? answer, control.chosen]
+  const detour = pick(control.answers, second.answer) ?? answer
+  // The route ends once it is back: a further click on the chosen answer restores that answer's guarantee.
+  const route = detour === control.chosen ? [answer, detour] : [answer, detour, control.chosen]
   const back = route.reduce((at, next) => control.click(reloaded(at) ?? defaultConfig, next), config)
   return [`${control.name}: ${route.join(', ')}`, resultOf(back), resultOf(config)]
 }
@@ -212,14 +215,23 @@ test('independent choices give the same values in either order', () =>
 /** These findings ask for what only the user knows: networks, and the namespace of a controller. */
 const asking = ['lb-public', 'isolation-blocks-ingress']
 
+function hasFix(config: Config, rule: string): boolean {
+  if (fixesOf(config).some(({ finding }) => finding.rule === rule)) return true
+  if (rule !== 'ha-single-production' || controlNamed(config, 'volume')?.chosen !== 'existing') return false
+  // Replicas cannot share an existing volume, so they are offered only after the fix that removes it.
+  const named = filled(config, 'Claim name', 'data')
+  return fixesOf(named)
+    .filter(({ finding }) => finding.rule === 'datavolume-rollout')
+    .flatMap(({ fix }) => fixesOf(acted(named, { type: 'fix', patch: fix.patch })))
+    .some(({ finding }) => finding.rule === rule)
+}
+
 function fitsOrHasFix(config: Config, [step]: readonly [Move, Move]): Trial {
   const [control, answer] = clickOf(config, step) ?? []
   if (!control || answer === undefined || !isValid(config)) return null
   const known = new Set([...faultsOf(config), ...asking])
   const next = control.click(config, answer)
-  const unfixable = faultsOf(next).filter(
-    (rule) => !known.has(rule) && !fixesOf(next).some(({ finding }) => finding.rule === rule),
-  )
+  const unfixable = faultsOf(next).filter((rule) => !known.has(rule) && !hasFix(next, rule))
   return [`${control.name}: ${answer}`, unfixable, []]
 }
 
@@ -234,17 +246,40 @@ const hiddenBy: Record<string, readonly string[]> = {
   'datavolume-replicas': ['datavolume-rollout', 'cp-antiaffinity-missing'],
 }
 
-function fixAddsNothing(config: Config, [step]: readonly [Move, Move], { typed }: Walk): Trial {
+/** These fixes resolve an error by giving up what their titles say. The warning about that loss must stay. */
+const announcedBy: Record<string, readonly string[]> = {
+  'Use SQLite on this volume, with 1 replica': ['ha-single-production', 'store-sqlite-production'],
+  'Remove --audit-policy-file': ['audit-policy-missing'],
+}
+
+/** A fix that returns to an earlier answer restores what the user had typed there, including a typo. */
+function listRestoredFaults(next: Config, { history, typed }: Walk): readonly string[] {
+  const answerOf = (config: Config) => controlNamed(config, 'failures')?.chosen
+  const answer = answerOf(next)
+  const earlier = history.find((config) => answerOf(config) === answer)
+  if (!earlier || earlier === history[0]) return []
+  return viewOf(earlier).findings.flatMap(({ rule, paths }) =>
+    paths.some((place) => typed.some(([path]) => isPathPrefix(place, path))) ? rule : [],
+  )
+}
+
+function fixAddsNothing(config: Config, [step]: readonly [Move, Move], walk: Walk): Trial {
   const { finding, fix } = pick(fixesOf(config), step.which) ?? {}
   if (!finding || !fix || !isValid(config)) return null
-  const known = [...faultsOf(config), ...asking, ...(hiddenBy[finding.rule] ?? [])]
+  const known = [
+    ...faultsOf(config),
+    ...asking,
+    ...(hiddenBy[finding.rule] ?? []),
+    ...(announcedBy[fix.title] ?? []),
+  ]
   const next = acted(config, { type: 'fix', patch: fix.patch })
   // A wrong value of the user that the fix leaves alone may only now take effect.
-  const left = typed.filter(([path, value]) => getAtPath(next.overrides, path) === value)
+  const left = walk.typed.filter(([path, value]) => getAtPath(next.overrides, path) === value)
   const revealed = viewOf(next).findings.flatMap(({ rule, paths }) =>
     paths.some((place) => left.some(([path]) => isPathPrefix(place, path))) ? rule : [],
   )
-  const added = faultsOf(next).filter((rule) => ![...known, ...revealed].includes(rule))
+  const expected = new Set([...known, ...revealed, ...listRestoredFaults(next, walk)])
+  const added = faultsOf(next).filter((rule) => !expected.has(rule))
   return [`fix ${finding.rule}: ${fix.title}`, added, []]
 }
 
