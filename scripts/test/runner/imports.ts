@@ -10,6 +10,8 @@ export interface Import {
   readonly target: string
   /** Relative to the same folder as the importing file's path; null for a package. */
   readonly file: string | null
+  /** The words between its braces. */
+  readonly names: readonly string[]
   readonly typeOnly: boolean
   readonly lazy: boolean
 }
@@ -24,9 +26,10 @@ export function importsOf(path: string, text: string): readonly Import[] {
   const found = code.matchAll(
     /^(?:import|export)\b(\s+type\b)?(?:[^'"`;]*?\bfrom)?\s*['"]([^'"]+)['"]|\bimport\(\s*['"]([^'"]+)['"]\s*\)/gm,
   )
-  return [...found].map(([, type, eager, lazy]) => {
+  return [...found].map(([statement, type, eager, lazy]) => {
     const target = eager ?? lazy ?? ''
     const file = target.startsWith('.') ? posix.join(posix.dirname(path), target.replace(/\?.*$/, '')) : null
-    return { target, file, typeOnly: type !== undefined, lazy: lazy !== undefined }
+    const names = /\{[^}]*\}/.exec(statement)?.[0].match(/\w+/g) ?? []
+    return { target, file, names, typeOnly: type !== undefined, lazy: lazy !== undefined }
   })
 }

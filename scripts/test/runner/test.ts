@@ -124,6 +124,7 @@ function ofChange(changed: readonly string[]): readonly Step[] {
   const code = changed.filter(
     (path) => /\.tsx?$/.test(path) && !path.startsWith('release/') && existsSync(path),
   )
+  console.log(['Changed files:', ...changed].join('\n  '))
   const tests = affectedTests(changed, sources)
   const { length } = [...sources.keys()].filter(isTest)
   notes.push(
