@@ -224,7 +224,7 @@ test.describe('on a phone', () => {
 
 const having = (kind: string, rest: object): unknown => expect.objectContaining({ kind, ...rest })
 
-test('gives a team what it needs behind a quota and network isolation, and its Ingresses can be reached @journey', async ({
+test('gives a team what it needs behind a quota and network isolation, and its Ingresses can be reached', async ({
   wizard,
   page,
 }) => {

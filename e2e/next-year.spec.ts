@@ -71,7 +71,7 @@ async function expectSameInLink(
   await readerContext.close()
 }
 
-test('a year later, the five steps lead to the three warnings, the file and a link @journey', async ({
+test('a year later, the five steps lead to the three warnings, the file and a link', async ({
   wizard,
   page,
   browser,

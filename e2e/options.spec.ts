@@ -4,9 +4,9 @@ import { steps } from './steps.ts'
 import { painted } from './wander/laws.ts'
 
 const sizes = [
-  { width: 1440, height: 900, tag: ' @journey' },
-  { width: 1280, height: 720, tag: '' },
-  { width: 390, height: 844, tag: '' },
+  { width: 1440, height: 900 },
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
 ]
 
 /** Where the title and every option up to the end of this option's list are on the screen. */
@@ -40,8 +40,8 @@ async function expectOptionStill(wizard: Wizard, option: Locator): Promise<void>
 
 const findOptions = (page: Page): Locator => page.getByRole('main').getByRole('radio')
 
-for (const { width, height, tag } of sizes)
-  test(`no option moves the title or another option at ${width} px${tag}`, async ({ wizard, page }) => {
+for (const { width, height } of sizes)
+  test(`no option moves the title or another option at ${width} px`, async ({ wizard, page }) => {
     await page.setViewportSize({ width, height })
     for (const step of steps) {
       await page.goto('about:blank')

@@ -13,7 +13,7 @@ function translatePage(): void {
   new MutationObserver(translate).observe(document.body, { childList: true, subtree: true })
 }
 
-test('a translated page keeps its counts and verdicts up to date, and its code as it is @journey', async ({
+test('a translated page keeps its counts and verdicts up to date, and its code as it is', async ({
   wizard,
   page,
 }) => {

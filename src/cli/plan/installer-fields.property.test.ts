@@ -19,6 +19,7 @@ import type { FieldRole, FieldRoleSpec, FieldTable } from '../../repositories/fi
 import { fluxFieldRolesByKind } from '../../repositories/fields/tables/flux.ts'
 import { helmfileFieldRoles } from '../../repositories/fields/tables/helmfile.ts'
 import { terraformFieldRoles } from '../../repositories/fields/tables/terraform.ts'
+import { runsOf, sampleOf } from '../../testing/test-depth.setup.ts'
 import {
   type Files,
   fluxRepository,
@@ -207,10 +208,10 @@ test.each(Object.entries(subjects))(
     const values = fc.constantFrom<Json>(true, 7, 'other', ['other'], { other: 'value' })
     // Each field is tried once with a plain value, and then some with any value, in a folder or as a single
     // file.
-    const examples = paths.map((path): [Path, Json, boolean] => [path, 'other', false])
+    const examples = sampleOf(paths, 15).map((path): [Path, Json, boolean] => [path, 'other', false])
     await fc.assert(fc.asyncProperty(fc.constantFrom(...paths), values, fc.boolean(), check), {
       examples,
-      numRuns: examples.length + 30,
+      numRuns: examples.length + runsOf(30),
       endOnFailure: true,
     })
   },

@@ -1,8 +1,8 @@
 import { isObject, type Json, type JsonObject } from '../../../core/index.ts'
 
 // Wrappers around local storage and session storage that never throw, and the keys under which drafts and
-// page URLs are stored. While the page is prerendered, `window` is missing, but Node has a `localStorage` that
-// prints a warning.
+// page URLs are stored. While the page is prerendered, `window` is missing, but Node has a `localStorage`
+// that prints a warning.
 
 /** All draft keys start like this. Drafts that are already stored would be lost if it changed. */
 export const draftStorageKeyPrefix = 'vcluster-wizard.draft.2.'
