@@ -42,6 +42,12 @@ test.each([
     snippet: 'a:\n  - name: A\n    valueFrom: {}\n',
     merged: 'a:\n- name: A\n  valueFrom: {}\n- name: B\n',
   },
+  {
+    name: 'one volume mounted twice',
+    file: 'a:\n- {name: v, mountPath: /a}\n- {name: v, mountPath: /b}\n',
+    snippet: 'a:\n- {name: v, mountPath: /b, readOnly: true}\n',
+    merged: 'a:\n- {name: v, mountPath: /a}\n- {name: v, mountPath: /b, readOnly: true}\n',
+  },
   { name: 'null', file: 'a:\n  b: 1\n', snippet: 'a: null\n', merged: 'a: null\n' },
   { name: 'other lists', file: 'a:\n  - p\n', snippet: 'a: [q]\n', merged: 'a: [q]\n' },
   { name: 'braces', file: 'a: {b: 1}\n', snippet: 'a:\n  c: 2 # why\n', merged: '# why\na: {b: 1, c: 2}\n' },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'
 import { chaptersOf } from './stand-ins.fixture.ts'
 
-/** The file `secret` stands for the Secret in the host cluster. */
+/** The file `secret` stands for the Secret in the host cluster, which has one pod with `POD_LABELS`. */
 const programs = {
   expr: 'real expr "$@"',
   kubectl: `
@@ -12,7 +12,14 @@ const programs = {
       'get secret/'*) real cat secret ;;
       'get namespace '*) echo team ;;
       'get service/'*) echo "\${CREATED-2027-01-02T00:00:00Z}" ;;
-      'get pod,pvc '*) echo "\${WORKLOADS-}" ;;
+      'get pod,pvc '*)
+        for term in $(option --selector "$@" | tr , ' '); do
+          case $term in
+            *!=*) case " \${POD_LABELS-} " in *" \${term%!=*}=\${term#*=} "*) return 0 ;; esac ;;
+            *) case " \${POD_LABELS-} " in *" $term "*) ;; *) return 0 ;; esac ;;
+          esac
+        done
+        echo pod/web ;;
       'get statefulset/'*) echo 1 ;;
       patch*'{.kind}'*) echo "\${IDENTITY-Secret/team/shop-certs}" ;;
       patch*creationTimestamp*) echo 2027-01-01T00:00:00Z ;;
@@ -53,13 +60,24 @@ test('certificates are put back before the installation', async () => {
   expect((await putBack('', { CREATED: '' })).files).toEqual({ secret: 'ca.key: old' })
 })
 
+const syncedPod = (release: string, namespace: string): Texts => ({
+  POD_LABELS: `vcluster.loft.sh/managed-by=${release} vcluster.loft.sh/namespace=${namespace}`,
+})
+
+test.each([
+  { owner: 'kube-system', pod: syncedPod('shop', 'kube-system') },
+  { owner: 'another virtual cluster', pod: syncedPod('blog', 'default') },
+])('certificates are put back although a pod of $owner runs', async ({ pod }) => {
+  expect((await putBack('', pod)).files).toEqual({ secret: 'ca.key: old' })
+})
+
 test.each<[Texts, string]>([
   [{ IDENTITY: '' }, 'not a copy'],
   [{ IDENTITY: 'Secret/other/shop-certs' }, 'not a copy'],
   [{ KEY: '' }, 'lacks a key'],
   [{ CURRENT: 'production' }, 'HOST_CONTEXT'],
   [{ CREATED: '2026-12-31T00:00:00Z' }, 'not installed again'],
-  [{ WORKLOADS: 'pod/web' }, 'has workloads'],
+  [syncedPod('shop', 'default'), 'has workloads'],
 ])('nothing changes with %j', async (variables, reason) => {
   const { err, files } = await putBack('ca.key: new', variables)
   expect(err).toContain(reason)
