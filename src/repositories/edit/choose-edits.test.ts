@@ -260,3 +260,74 @@ test('a path is unsafe if it leaves the folder, enters .git or looks like an opt
   const unsafe = ['/a', ':a', '-a', '../a', 'a/../b', '.git/a', 'a/.GIT/b', 'a\\b', 'a\tb']
   expect([...unsafe, 'a-b/c:d', 'a../b', '.github/a'].filter(isUnsafeFileName)).toEqual(unsafe)
 })
+
+test('a new setting prefers the values file that is named after its cluster', async () => {
+  const texts = {
+    'i.sh': helmCommand('red', '-f a.yaml -f my-red.yaml'),
+    'a.yaml': asJson,
+    'my-red.yaml': '',
+  }
+  expect(await outcome(texts, silent(logs('json')))).toBe('my-red.yaml > telemetry: enabled: false')
+})
+
+test('a new setting goes into an empty map among the parameters of an ApplicationSet', async () => {
+  const applicationSet = `apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: teams}
+spec:
+  goTemplate: true
+  generators:
+    - list:
+        elements:
+          - team: red
+            version: 0.35.3
+            overrides: {}
+          - team: blue
+            version: 0.35.3
+            overrides: {}
+  template:
+    metadata: {name: '{{.team}}'}
+    spec:
+      destination: {namespace: '{{.team}}'}
+      source:
+        repoURL: https://charts.loft.sh
+        chart: vcluster
+        targetRevision: '{{.version}}'
+        helm:
+          values: |
+            {{ toYaml .overrides }}
+`
+  expect(await outcome({ 'a.yaml': applicationSet }, json)).toBe(
+    'a.yaml > overrides: logging: encoding: json',
+  )
+})
+
+test('a new setting goes into the Application of a wrapper chart that others use too', async () => {
+  const install = (name: string) =>
+    application(name).replace(/repoURL[^]*/, 'repoURL: https://git.example/ops.git\n    path: tenant\n')
+  const texts = {
+    'red.yaml': install('red'),
+    'blue.yaml': install('blue'),
+    'tenant/Chart.yaml':
+      'apiVersion: v2\nname: tenant\nversion: 0.1.0\ndependencies: [{name: vcluster, version: 0.35.3}]\n',
+    'tenant/values.yaml': '',
+  }
+  expect(await outcome(texts, json)).toBe('red.yaml > helm: valuesObject: vcluster: logging: encoding: json')
+})
+
+test('a list in a Secret grows there, and is not copied out of it', async () => {
+  const reference = '  valuesFrom: [{kind: Secret, name: all}]\n'
+  const texts = {
+    'all.yaml':
+      'apiVersion: v1\nkind: Secret\nmetadata: {name: all, namespace: red}\nstringData:\n  values.yaml: |\n    a: [{b: zq, c: null}]\n',
+    'red.yaml': release('red', reference),
+  }
+  const shared = {
+    ...texts,
+    'blue.yaml': release('blue', reference).replace('namespace: blue', 'namespace: red'),
+  }
+  const longer = { values: { a: [{ b: 'zq', c: null }, { b: 'zq' }] } }
+  expect(await outcome(texts, longer)).toMatch(/^all.yaml > /)
+  expect(await outcome(shared, longer)).toBe('red: secret')
+  expect(await outcome(shared, { values: { a: [1] } })).toMatch(/^red.yaml > /)
+})

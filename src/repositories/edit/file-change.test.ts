@@ -90,3 +90,30 @@ test('a file with `yes` gets a patch, whose command works in a subfolder of a re
   expect(files[0]?.after).toContain('encoding: text')
   expect(JSON.stringify(steps)).toContain('git apply red.patch -p1')
 })
+
+const withBlueAt = (version: string): Texts => ({
+  'i.sh': helmCommand('red', '-f all.yaml') + helmCommand('blue', '-f all.yaml', version),
+  'all.yaml': asJson,
+})
+
+test.each([
+  { version: '0.34.7', change: upgrade, reason: 'different versions' },
+  { version: '"$(pick)"', change: logText, reason: 'do not have the version' },
+])('a relative at $version is left out, because of: $reason', async ({ version, change, reason }) => {
+  const result = await changeRed(withBlueAt(version), change, true)
+  expect(result.reasonAgainstChangingAll).toContain(reason)
+  expect([result.otherClusterLabels, result.clusterPlans.length]).toEqual([['blue'], 1])
+  expect(result.manualInstructions.join()).not.toContain('choose All')
+})
+
+test('a change of values for all keeps the version of each, and has the short plan', async () => {
+  const { clusterPlans, patches, steps, isPasted } = await changeRed(withBlueAt('0.34.2'), logText, true)
+  expect(clusterPlans.map(({ plan }) => plan.to.catalog.chartVersion)).toEqual(['0.35.3', '0.34.2'])
+  expect(clusterPlans[1]?.planInput.config).toMatchObject({
+    text: '',
+    cluster: { previous: { chart: '0.34' } },
+  })
+  expect(patches).toMatchObject([{ name: 'vclusters.patch', files: [{ name: 'all.yaml', after: asText }] }])
+  expect(steps.map(({ id }) => id)).toContain('verify')
+  expect(isPasted).toBe(false)
+})

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { applyPatch, type Config } from '../../core/index.ts'
 import { listManualInstructions, formatGitPatch } from './describe-edits.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
-import { filesOf, logs, release } from './files.fixture.ts'
+import { filesOf, logs, release, twoTeams } from './files.fixture.ts'
 import { listClustersInFiles, type DesiredClusterState, computeEditedFiles } from './write-back.ts'
 
 const withLogs = '  values:\n    logging:\n      encoding: console # for people\n'
@@ -156,4 +156,22 @@ test('one file gets edits in a text of values and in the document around it', as
     { label: 'red', values: { ...logs('json'), telemetry: { machineID: 'b' } } },
   ])
   expect(files[0]?.text).toBe(map('json') + own('b'))
+})
+
+test('a change by hand names the file that would have got each of its settings', async () => {
+  const values = { ...logs('text'), password: 'Xk93jfQp2Lw8' }
+  expect(await outcome(twoTeams('logging: {encoding: json}\n'), { values })).toContainEqual(
+    expect.stringMatching(/^red\.yaml: Set logging/),
+  )
+})
+
+test.each([
+  { enabled: true, result: /enabled: true/ },
+  { enabled: 'auto', result: /^a\.yaml:6: .* cannot be edited/ },
+])('a yes that Kustomize passes on as text is changed to $enabled', async ({ enabled, result }) => {
+  const texts = {
+    'kustomization.yaml': 'resources: [a.yaml]\n',
+    'a.yaml': release('red', '  values: {telemetry: {enabled: yes}}\n'),
+  }
+  expect((await outcome(texts, { values: { telemetry: { enabled } } })).at(-1)).toMatch(result)
 })
