@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
-import { blocksOfStep, planBetween } from './plan-between.fixture.ts'
+import { createEffect } from '../../cluster/changes/effect.ts'
+import { commandsIn } from '../runbook/stores/stand-ins.fixture.ts'
+import { blocksOfStep, inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
+import { shortenRestartOnlyPlan } from './restart-only.ts'
 
 const memory = { 'controlPlane.statefulSet.resources.limits.memory': '6Gi' }
 
@@ -49,3 +52,73 @@ test.each([
   const plan = await planBetween([chart, {}], ['0.36', nestedValues(values)])
   expect(plan.stepsForDisplay).toEqual(plan.steps)
 })
+
+const input = await inputBetween(['0.36', {}], ['0.36', nestedValues(memory)], 'vcluster')
+const toSteps = (ids: string) => ids.split(' ').map((id) => ({ id, title: id, blocks: [] }))
+
+test('a short plan allows every kind of restart, keeps its preparations, and chooses the CLI where needed', () => {
+  const restarts = ['rolling', 'two-syncers', 'dns-restarts', 'new-pods-only', 'no-restart'] as const
+  const ofEtcd = ['etcd-away', 'etcd-rolling', 'etcd-perhaps-away', 'etcd-perhaps-rolling'] as const
+  const upgrade = upgradeIn(input, { effects: [...restarts, ...ofEtcd].map((name) => createEffect(name)) })
+  const patchesByUpgradeId = new Map([['upgrade', { name: 'a.patch', files: ['a'], instructions: [] }]])
+  const kept = 'check-host mirror licence warnings'
+  const steps =
+    shortenRestartOnlyPlan(
+      { ...input, patchesByUpgradeId },
+      [upgrade],
+      toSteps(`${kept} automation-check edit-files`),
+    ) ?? []
+  const readStep = (id: string) =>
+    commandsIn(blocksOfStep({ steps }, id))
+      .join()
+      .match(/vcluster (?:upgrade|create)|rollout/g)
+      ?.join()
+  expect(steps.map(({ id }) => id).join(' ')).toBe(`${kept} back-up edit-files upgrade verify roll-back`)
+  expect(['back-up', 'upgrade', 'verify'].map(readStep)).toEqual([
+    'vcluster upgrade',
+    'vcluster upgrade,vcluster create',
+    'rollout',
+  ])
+})
+
+test.each([
+  { reason: 'another step', upgrades: [{}], ids: 'check expand-claims' },
+  { reason: 'two upgrades', upgrades: [{}, {}], ids: 'check' },
+  {
+    reason: 'a point of no return',
+    upgrades: [{ undoMethod: { kind: 'restore', effects: [] } }],
+    ids: 'check',
+  },
+  {
+    reason: 'a harmful rollback',
+    upgrades: [{ undoMethod: { kind: 'roll-back', effects: [createEffect('nodes-deleted')] } }],
+    ids: 'check',
+  },
+  {
+    reason: 'no host cluster',
+    upgrades: [{ from: { ...input.runningRelease, deploymentMode: 'docker' } }],
+    ids: 'check',
+  },
+] as const)('a plan with $reason is not shortened', ({ upgrades, ids }) => {
+  expect(
+    shortenRestartOnlyPlan(
+      input,
+      upgrades.map((more) => upgradeIn(input, more)),
+      toSteps(ids),
+    ),
+  ).toBeNull()
+})
+
+test.each([
+  { path: 'controlPlane.statefulSet.command', value: ['a'], isShort: false },
+  { path: 'controlPlane.statefulSet.args', value: ['a'], isShort: false },
+  { path: 'controlPlane.statefulSet.image.repository', value: 'a', isShort: false },
+  { path: 'controlPlane.distro.k8s.version', value: 'v1.36.0', isShort: false },
+  { path: 'sync.toHost.pods.rewriteHosts.initContainer.image.tag', value: 'a', isShort: true },
+])(
+  'only another program in the control plane needs the full plan: $path',
+  async ({ path, value, isShort }) => {
+    const changed = await inputBetween(['0.36', {}], ['0.36', nestedValues({ ...memory, [path]: value })])
+    expect(shortenRestartOnlyPlan(changed, [upgradeIn(changed)], []) !== null).toBe(isShort)
+  },
+)

@@ -2,7 +2,12 @@ import { expect, test } from 'vitest'
 import type { InstallerDetails } from '../../config.ts'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
 import { sampleValues } from '../runbook/sample-values.fixture.ts'
-import { planBetween } from './plan-between.fixture.ts'
+import { buildShellCommand } from '../../text/shell/command.ts'
+import { runbookBlock } from '../runbook/write.ts'
+import type { PlannedUpgrade } from './input.ts'
+import { inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
+import type { MergeableStep } from './steps/upgrade-steps.ts'
+import { mergeUpgradesIntoTables } from './table.ts'
 import type { PlanInput, PlanStep } from './plan.ts'
 import { sampleOf } from '../../../testing/test-depth.setup.ts'
 
@@ -39,6 +44,47 @@ const ran = (commands: readonly string[]): readonly string[] =>
   runCommands(commands)
     .map(({ program, args }) => [program, ...args].join(' ').replaceAll(/work\.\w+|\d{8}-\d{6}/g, 'NEW'))
     .filter((line) => !line.startsWith('kubectl port-forward'))
+
+const input = await inputBetween(['0.35', {}], ['0.36', {}])
+const look = [runbookBlock.command(buildShellCommand('kubectl get'))]
+const toMainStep = (id: string, more: Partial<PlannedUpgrade> = {}): MergeableStep => ({
+  id,
+  title: '',
+  blocks: [],
+  upgradeWithCommands: {
+    upgrade: upgradeIn(input, more),
+    buildCommands: ({ kubernetesTag = 'a', chartVersionVariable = 'b' }) => [
+      runbookBlock.command(buildShellCommand('echo', kubernetesTag, chartVersionVariable)),
+    ],
+  },
+})
+const stepKinds: readonly MergeableStep[] = [
+  toMainStep('chart'),
+  toMainStep('file', { file: 'unused.yaml' }),
+  toMainStep('patch', { from: input.newRelease }),
+  toMainStep('k8s', { kubernetesOnlyEdit: { op: 'unset', path: ['a'] } }),
+  { id: 'check', title: '', blocks: look },
+  { id: 'backup', title: '', blocks: look, isBackup: true },
+  { id: 'advice', title: '', blocks: [], isBackup: true },
+]
+
+test.each([
+  { ids: 'chart chart patch k8s', shown: 'chart chart patch k8s' },
+  { ids: 'backup chart backup file chart patch', shown: 'backup 3 patch' },
+  { ids: 'check chart check chart chart', shown: 'check 1 check 2' },
+  { ids: 'advice chart advice chart chart', shown: 'advice 1 advice 2' },
+  { ids: 'chart chart chart k8s k8s k8s', shown: '3 3' },
+])('the steps $ids become these steps and numbers of rows: $shown', ({ ids, shown }) => {
+  const steps = mergeUpgradesIntoTables(
+    input,
+    ids.split(' ').flatMap((id) => stepKinds.filter((step) => step.id === id)),
+  )
+  expect(
+    steps.map(({ id, blocks: [first] }) => (first?.kind === 'table' ? first.rows.length : id)).join(' '),
+  ).toBe(shown)
+  expect(JSON.stringify(steps.map(({ blocks }) => blocks))).not.toMatch(/FILE|VERSION/)
+  expect(steps.flatMap(commandsOf).join().includes('KUBERNETES')).toBe(ids.endsWith('k8s k8s'))
+})
 
 test.each([
   ['helm', etcd],

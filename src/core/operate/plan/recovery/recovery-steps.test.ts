@@ -143,3 +143,16 @@ test('the steps of each upgrade for a failure are a way back, and no other step 
   const others = ['upgrade', 'restore-copy', 'roll-back-off', 'try-restore']
   expect([...ways, ...others].filter((id) => isRecoveryStep({ id, title: '', blocks: [] }))).toEqual(ways)
 })
+
+test.each([
+  { details: { areInputsKnown: true }, usesRollback: true },
+  { details: { areInputsKnown: false }, usesRollback: false },
+  { details: { isRendered: true }, usesRollback: false },
+] as const)('helm rollback is offered with $details: $usesRollback', ({ details, usesRollback }) => {
+  const input = { ...usual, installer: { ...usual.installer, ...details } }
+  expect(
+    commandsIn(buildRollbackBlocks(input, [upgradeIn(input)]))
+      .join()
+      .includes('helm rollback'),
+  ).toBe(usesRollback)
+})

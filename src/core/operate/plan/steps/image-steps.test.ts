@@ -5,6 +5,7 @@ import type { JsonObject } from '../../../text/json.ts'
 import { commandsIn, wordsIn } from '../../runbook/stores/stand-ins.fixture.ts'
 import { blocksOfStep, inputBetween, planBetween } from '../plan-between.fixture.ts'
 import { buildPlan, describePlanRestarts, type Plan } from '../plan.ts'
+import { buildDigestReplacementSteps } from './image-steps.ts'
 
 const vclusterTag = 'controlPlane.statefulSet.image.tag'
 const kubernetesTag = 'controlPlane.distro.k8s.image.tag'
@@ -96,4 +97,14 @@ test('upgrades of Kubernetes keep the digests that the user has given', async ()
   expect(plan.steps[0]).toMatchObject({ title: 'Keep v1.34.0', edits: [{ value: `v1.34.0${oldDigest}` }] })
   expect(plan.upgrades.at(-1)?.kubernetesOnlyEdit).toMatchObject({ value: `v1.36.0${newDigest}` })
   expect(listDigestSettings(plan)).toEqual([expect.stringMatching(/tag: v1\.35\.\d+@sha256:DIGEST$/)])
+})
+
+test.each([
+  { version: `v1.36.0${oldDigest}`, stepCount: 1 },
+  { version: `v1.35.0${oldDigest}`, stepCount: 0 },
+  { version: '', stepCount: 0 },
+])('a digest in k8s.version is outdated only by another tag: $version', async ({ version, stepCount }) => {
+  const pin = (tag: string) => nestedValues({ 'controlPlane.distro.k8s.version': tag })
+  const input = await inputBetween(['0.36', pin(`v1.35.0${oldDigest}`)], ['0.36', pin(version)])
+  expect(buildDigestReplacementSteps(input, [input.newRelease])).toHaveLength(stepCount)
 })
