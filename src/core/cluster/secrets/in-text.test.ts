@@ -54,6 +54,7 @@ test('each omission has its reason, and a number is a secret only where it canno
 test.each([
   ['password: "!abc" # ours', 'password: "REPLACE-ME" # ours'],
   ['a: [\ntoken: {path: a}\ntoken: {path: a, b: c}', 'a: [\ntoken: {path: a}\ntoken: REPLACE-ME'],
+  ['a: [\ntoken: { path: run/token }', 'a: [\ntoken: { path: run/token }'],
   ['password: !abc', 'password: REPLACE-ME'],
   ['password: *abc', 'password: REPLACE-ME'],
   ['password: &a abc', 'password: &a REPLACE-ME'],

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { defaultConfig, type NotSecretMark } from '../../config.ts'
 import { redact, redactConfig, createSecretsAtPathLookup } from './redact.ts'
+import { createNotSecretMark, redactNotSecretMarks } from './marks.ts'
+import { completeNotSecretMarks } from './stored-marks.ts'
 
 const command = 'a --token=Abcd1234 --password=Efgh5678 --secret=Ijkl9012'
 const values = { list: ['plain', command], password: 'Mnop3456', copy: 'see Mnop3456' }
@@ -72,4 +74,27 @@ test.each([
 
 test('a number is a secret under a name that ends with "token"', () => {
   expect(redact({ myToken: 5, tokenCount: 5 }).values).toEqual({ myToken: 'REPLACE-ME', tokenCount: 5 })
+})
+
+const stored = { path: ['list', '1'], value: command }
+
+test.each([
+  {
+    kind: 'all secrets of a value',
+    marks: [stored, password, stored, stored],
+    loaded: [...['Abcd1234', 'Efgh5678', 'Ijkl9012'].map(inList), password],
+  },
+  { kind: 'some secrets of a value', marks: [stored, stored], loaded: undefined },
+  { kind: 'a known part', marks: [inList('Abcd1234'), password], loaded: [inList('Abcd1234'), password] },
+])('stored marks for $kind are loaded only if their parts are certain', ({ marks, loaded }) => {
+  expect(completeNotSecretMarks({ ...defaultConfig, overrides: values, notSecret: marks }).notSecret).toEqual(
+    loaded,
+  )
+})
+
+test('a mark needs a text or a number, and is dropped when its part is redacted', () => {
+  expect([1, true].map((a) => createNotSecretMark({ a }, ['a']))).toEqual([{ path: ['a'], value: 1 }, null])
+  expect(redactNotSecretMarks([password, inList('kept'), inList('gone')], { list: ['', 'kept'] })).toEqual([
+    { ...inList('kept'), value: 'kept' },
+  ])
 })

@@ -26,3 +26,39 @@ test('values from a Secret are hidden, except those that tell nothing', () => {
     { host: hidden, user: hidden, pin: hidden, args: [hidden] },
   ])
 })
+
+test.each([
+  { secret: 'Admin', marked: '"#" or \\"#\\", value: #. From # to #: an Admin' },
+  { secret: 'Admin', marked: '{"a": "Admin", "Admin"} or "Admin": go to Admin' },
+  { secret: 'Admin', marked: '| # | a: #, #; a: # (b) | #. Admin | Admin.b | #.' },
+  { secret: 'Admin', marked: '# -\\> #\n# ->\na: Admin | b->c' },
+  { secret: 'Manager', marked: 'a Manager' },
+  { secret: 'manager', marked: 'a manager' },
+  { secret: 'a1b2c', marked: 'a1b2c or "#"' },
+  { secret: 'a1b2c3', marked: '# or a1b2c4' },
+  { secret: 'shop-01', marked: 'helm status shop-01, not "#"' },
+])('the text $secret from a Secret is hidden wherever it is not chance: $marked', ({ secret, marked }) => {
+  const ownRedactor = new PrivateTextRedactor((text) => [text])
+  ownRedactor.addRelease({ valuesFromSecrets: [secret] }, new Set(['shop-01']))
+  expect(ownRedactor.redactText(marked.replaceAll('#', secret))).toBe(marked.replaceAll('#', hidden))
+})
+
+test.each([
+  { secret: 'one\n  two', text: 'one two', shown: '#' },
+  { secret: '-realm=Team.North', text: 'Team.NorthTeam.North Team.N… Team.No', shown: '# # Team.No' },
+  {
+    secret: 'tenant42 customers v1alpha1 xv1alpha1 v1beta1x',
+    text: 'v1beta1x,xv1alpha1,v1alpha1,customers,tenant42',
+    shown: '#,#,v1alpha1,customers,#',
+  },
+  { secret: 'http://bob:abc@db', text: `http://bob:${hidden}@db`, shown: '#' },
+])('a quoted part of $secret is hidden', ({ secret, text, shown }) => {
+  const ownRedactor = new PrivateTextRedactor((form) => [form])
+  expect(ownRedactor.isEmpty()).toBe(true)
+  ownRedactor.addRelease({ valuesFromSecrets: [secret] }, new Set())
+  expect(ownRedactor.redactText(text)).toBe(shown.replaceAll('#', hidden))
+})
+
+test('a value from a Secret is also hidden with spaces around it, or in a summary of a map', () => {
+  expect(redactor.redactValues([' admin\n', 'user: admin', null])).toEqual([hidden, `user: ${hidden}`, null])
+})

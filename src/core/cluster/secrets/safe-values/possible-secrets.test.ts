@@ -81,6 +81,8 @@ test('digits are kept only in settings for numbers, quantities and labels', () =
 })
 
 const pod = 'controlPlane.statefulSet'
+const volumes = [{ emptyDir: { sizeLimit: '1Gi' } }]
+const containers = [{ ports: [{ containerPort: 80 }] }]
 
 test.each<[string, Json]>([
   ['sync.toHost.ingresses.enabled', true],
@@ -105,6 +107,35 @@ test.each<[string, Json]>([
   ['networking.replicateServices.fromHost', [{ from: 'db/postgres', to: 'default/postgres' }]],
   [flags, ['--v=2', '--feature-gates=A=true,B=false', '--oidc-issuer-url=https://id.example.com/realms/a']],
   ['exportKubeConfig.server', 'https://team-a.example.com:443'],
+  [
+    `${pod}.persistence`,
+    {
+      addVolumes: volumes,
+      binariesVolume: volumes,
+      dataVolume: volumes,
+      volumeClaim: { size: 1024, storageClass: '' },
+      volumeClaimTemplates: [{ spec: { volumeMode: 'Block' } }],
+    },
+  ],
+  [pod, { initContainers: containers, sidecarContainers: containers, workingDir: '/data' }],
+  [`${pod}.security.containerSecurityContext.capabilities.drop`, ['ALL']],
+  [`${pod}.scheduling.topologySpreadConstraints`, [{ maxSkew: 1, topologyKey: 'kubernetes.io/hostname' }]],
+  [
+    `${pod}.scheduling.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[]`,
+    { matchExpressions: [{ key: 'a.example/size', values: ['Standard_D4s'] }] },
+  ],
+  [`${pod}.labels`, { 'node.kubernetes.io/instance-type': 'Standard_D4s' }],
+  ['rbac.role', { extraRules: [{ verbs: ['get'] }], overwriteRules: [{ verbs: ['get'] }] }],
+  ['controlPlane.ingress.spec.ingressClassName', 'nginx'],
+  ['controlPlane.tlsRoute.parentRefs', [{ name: 'gateway', port: 443 }]],
+  ['controlPlane.service.spec', { clusterIP: 'None', loadBalancerSourceRanges: ['10.0.0.0/8'] }],
+  ['controlPlane.advanced.podDisruptionBudget.minAvailable', '50%'],
+  ['deploy.metallb.ipAddressPool.addresses', ['10.0.0.1-10.0.0.9']],
+  ['sleep.auto.afterInactivity', '1h30m'],
+  [
+    'policies.resourceQuota.quota',
+    { services: 1, 'services.nodeports': 1, 'count/jobs.batch': 1, 'requests.hugepages-32Mi': '1Gi' },
+  ],
 ])('%s stays', (path, value) => {
   const overrides = valuesAt(path, value)
   const parts = split(overrides)
@@ -129,6 +160,25 @@ test.each<[string, Json]>([
     ['hunter2'],
     [path],
   ])
+})
+
+test.each<{ path: string; value: Json }>([
+  { path: 'policies.resourceQuota.quota', value: { mypods: 1, podsx: 1, name: 'a' } },
+  {
+    path: 'controlPlane.advanced.podDisruptionBudget',
+    value: { minAvailable: 'a1%', maxUnavailable: '1%a' },
+  },
+  { path: `${pod}.labels`, value: { size: 'Standard_D4s', 'Zq7 a': 'b', team: null } },
+  { path: 'sync.fromHost.secrets.mappings.byName', value: { Zq7: 'a', a: 'Zq7', b: null } },
+  {
+    path: 'sync.toHost.customResources',
+    value: { hunter2: { enabled: true }, 'Zq7.a': { enabled: true }, '*': { enabled: true }, 'a.b': {} },
+  },
+  { path: 'plugins', value: { 'a.b': { optional: true } } },
+  { path: 'controlPlane.tlsRoute.parentRefs', value: [{ host: 'a' }] },
+  { path: `${pod}.persistence.volumeClaimTemplates[].spec.selector`, value: { a: 'b' } },
+])('keys and values that only resemble those of $path are left out', ({ path, value }) => {
+  expect(split(valuesAt(path, value)).safeConfig.overrides).toEqual({})
 })
 
 const env = (value: string) => valuesAt(`${pod}.env`, [{ name: 'GOGC', value }])
