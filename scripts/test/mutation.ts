@@ -55,8 +55,10 @@ function testSample(area: string, mutants: readonly Mutant[]): Promise<MutantRes
     testRunner: 'vitest',
     vitest: { configFile: 'scripts/test/mutation/vitest.config.ts', related: false },
     concurrency: cores,
-    // A busy machine must not look like an endless loop.
-    timeoutMS: 20_000,
+    // A busy machine must not look like an endless loop, because a timeout counts as a caught fault.
+    timeoutMS: 60_000,
+    timeoutFactor: 4,
+    dryRunTimeoutMinutes: 20,
     // Stryker would read a tsconfig with the API of TypeScript 5.
     tsconfigFile: 'none',
     disableTypeChecks: false,

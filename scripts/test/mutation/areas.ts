@@ -58,11 +58,15 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   plans: {
     sources: ['core/operate/plan/**'],
-    tests: within(
-      'core/operate/plan',
-      `upgrades automation steps/effect-steps steps/preparations recovery/recovery-steps files.contract
-      findings.contract scenarios.contract steps/upgrade-steps plan wrong-cluster.contract table **/*`,
-    ),
+    tests: [
+      ...within(
+        'core/operate/plan',
+        `upgrades automation steps/effect-steps steps/preparations recovery/recovery-steps **/*
+        steps/image-steps scenarios.contract promises.contract steps/upgrade-steps plan`,
+      ),
+      ...within('cli', 'operations/plan plan/packages plan/plan'),
+      ...within('core/operate/plan', 'table wrong-cluster.contract plan-states.contract plan-runs'),
+    ],
   },
   fleets: {
     sources: [
@@ -80,6 +84,8 @@ export const areas: Readonly<Record<string, Area>> = {
       ...within('core/cluster/secrets', 'names parts in-text **/*'),
       ...within('core/exchange/share', 'not-secret address'),
       'wizard/actions/no-password.contract',
+      ...within('wizard', 'summary/keep-secrets delivery/secrets steps/start/address.contract'),
+      ...within('cli', 'secrets/* lint/secrets'),
     ],
   },
   rules: {
@@ -147,10 +153,12 @@ export const areas: Readonly<Record<string, Area>> = {
   'write-back': {
     sources: ['repositories/edit/**'],
     tests: [
-      'repositories/edit/**/*',
+      ...within('repositories/edit', 'find-source relatives choose-edits **/* write-back file-change'),
       'repositories/assess/*',
-      'cli/lint/old-backup-job',
-      'cli/secrets/values-from-secrets',
+      'repositories/import/import-clusters',
+      ...within('cli', 'plan/repositories plan/assessment plan/fleet lint/folder lint/secrets'),
+      ...within('repositories/edit', 'steps/merge-steps deployment.contract'),
+      ...within('cli', 'lint/old-backup-job secrets/values-from-secrets'),
       'wizard/delivery/second-change.contract',
     ],
   },

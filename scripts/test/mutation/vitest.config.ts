@@ -7,8 +7,12 @@ const patterns = (areas[process.env['MUTATION_AREA'] ?? '']?.tests ?? []).map((n
   posix.join('src', `${name}.test.ts`),
 )
 
-const rankOf = ({ moduleId }: TestSpecification): number =>
-  patterns.findIndex((pattern) => moduleId.includes(pattern.replace(/[*{].*/, '')))
+/** A file listed by name keeps its place, so that slow tests can follow a pattern that includes them. */
+function rankOf({ moduleId }: TestSpecification): number {
+  const rankByName = patterns.findIndex((pattern) => moduleId.endsWith(pattern))
+  if (rankByName >= 0) return rankByName
+  return patterns.findIndex((pattern) => moduleId.includes(pattern.replace(/[*{].*/, '')))
+}
 
 class InListedOrder extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
