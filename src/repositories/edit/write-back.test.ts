@@ -175,3 +175,9 @@ test.each([
   }
   expect((await outcome(texts, { values: { telemetry: { enabled } } })).at(-1)).toMatch(result)
 })
+
+test('a setting can be removed although its value is an unknown variable', async () => {
+  const files = filesOf({ 'red.yaml': release('red', withLogs.replace('console', '${LOG_FORMAT}')) })
+  const { changedFiles } = await computeEditedFiles(files, [{ label: 'red', values: {} }])
+  expect(changedFiles).toMatchObject([{ after: expect.not.stringContaining('LOG_FORMAT') }])
+})

@@ -125,3 +125,18 @@ test('a secret that broke the text hides no other secret', () => {
 test('the secrets of a diff are listed without its signs', () => {
   expect(listSecrets('@@ -1 +1 @@\n-- name: TOKEN\n-  value: abc')).toEqual(['abc'])
 })
+
+test.each(['$ git diff\n', '$ git diff\r\n', 'at @@ -1 +1 @@ env\n'])(
+  'a diff below %j is not also read with its signs',
+  (line) => {
+    expect(listSecrets(`${line}+token=abc\n`)).toEqual(['abc'])
+  },
+)
+
+test('a bootstrap token is found without a name, also with digits in its ID', () => {
+  expect(listSecrets('joined with 07401b.f395accd246ae52d')).toEqual(['07401b.f395accd246ae52d'])
+})
+
+test('a secret in an anchored text is listed once', () => {
+  expect(listSecrets('a: &x token=abc\nb: *x\n')).toEqual(['abc'])
+})
