@@ -76,6 +76,8 @@ test.each([
   ['secretGenerator:\n- literals: [a=b]', 'secretGenerator:\n- literals: [REPLACE-ME]'],
   ['# was admin:abc@db:5432/k before', '# was admin:REPLACE-ME@db:5432/k before'],
   ['join --certificate-key 0a1b2c', 'join --certificate-key REPLACE-ME'],
+  ['oci://bob:abc@registry/a@sha256:12', 'oci://bob:REPLACE-ME@registry/a@sha256:12'],
+  ['token: "a # token: b" # c\nd: e', 'token: "REPLACE-ME" # c\nd: e'],
   ['mysql -u root -pabc db', 'mysql -u root -pREPLACE-ME db'],
   ['[db]\npassword = abc\nuser = u\n', '[db]\npassword = REPLACE-ME\nuser = u\n'],
 ])('replaces only the secret of %j', (text, shown) => expect(redactText(text)).toBe(shown))

@@ -156,3 +156,10 @@ test.each([
       .includes('helm rollback'),
   ).toBe(usesRollback)
 })
+
+test('a restore with Helm asks for the old values unless a reversed patch brings them back', () => {
+  const patchesByUpgradeId = new Map([['upgrade', { name: 'a.patch', files: ['a.yaml'], instructions: [] }]])
+  const asksForValues = (input: PlanInput) =>
+    commandsIn(restoreOf(input, back('restore'))).includes("VALUES='FILE'")
+  expect([usual, { ...usual, patchesByUpgradeId }].map(asksForValues)).toEqual([true, false])
+})
