@@ -12,8 +12,9 @@ export default defineConfig({
     testTimeout: 60_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 30_000 } },
-    // The tests create many short-lived objects.
-    execArgv: ['--max-semi-space-size=64'],
+    // The tests create many short-lived objects. They also run so much code, each part briefly, that inlining
+    // it takes longer than it saves.
+    execArgv: ['--max-semi-space-size=64', '--no-turbo-inlining'],
     // Keeps compiled modules for the next run.
     experimental: { fsModuleCache: true },
     // Failures show whole values.

@@ -123,7 +123,7 @@ test('fixes the guide’s example in a few clicks and keeps its comments @journe
   for (const comment of guide.match(/#.*/g) ?? []) expect(file).toContain(comment)
 })
 
-test('takes the guide’s settings through the form without a dead end @journey', async ({ wizard, page }) => {
+test('takes the guide’s settings through the form without a dead end', async ({ wizard, page }) => {
   const visitor = new Visitor(page)
   const main = page.getByRole('main')
   const field = (name: string) => main.getByLabel(name, { exact: true }).and(page.locator('input'))

@@ -28,7 +28,7 @@ const report = (name: string): unknown =>
 
 const [build, browser] = ['production build', 'installed browser']
 
-const vitest = (files: readonly string[]): Step => ({
+const vitest = (files: readonly string[], workers = cores): Step => ({
   name: 'unit tests',
   command: [
     bin('vitest', 'vitest.mjs'),
@@ -36,8 +36,7 @@ const vitest = (files: readonly string[]): Step => ({
     '--reporter=minimal',
     '--reporter=json',
     '--outputFile.json=.tmp/unit.json',
-    // The default leaves one core idle after the other checks have finished.
-    `--maxWorkers=${cores}`,
+    `--maxWorkers=${workers}`,
     ...files,
   ],
   count: () => tallyUnitReport(report('unit') as Partial<JsonTestResults>),
@@ -148,7 +147,9 @@ function stepsToRun(): readonly Step[] {
     return [vitest(laterTestsInCi(sources)), ...site, ...exhaustive, playwright('--grep-invert=@journey')]
   if (isExhaustive) return [vitest([]), ...site, ...ofSources, ...exhaustive, playwright()]
   if (options.quick && existsSync('.git')) return ofChange(changedFiles())
-  return [vitest(usualTests(sources)), ...ofSources, ...site, playwright('--grep=@journey')]
+  // The other steps keep one core busy, and each further worker would compile all the code again.
+  const workers = Math.max(1, cores - 1)
+  return [vitest(usualTests(sources), workers), ...ofSources, ...site, playwright('--grep=@journey')]
 }
 
 rmSync('.tmp', { recursive: true, force: true })

@@ -7,16 +7,20 @@ export const isTest = (path: string): boolean => /\.test\.tsx?$/.test(path)
 const laterTests = [
   // The whole page, and the built command line.
   '**/*.{page,process}.test.*',
-  // Every answer of the form.
-  'src/wizard/{actions/take-back,steps/examples}.contract.test.ts',
+  // Every answer of the form, or long walks through it.
+  'src/wizard/actions/{fleet,platforms,rebase,take-back}.contract.test.ts',
+  'src/wizard/steps/{examples.contract,one-model.property}.test.ts',
   'scripts/generate/charts/{daily-job,hold-back}.test.ts',
-  // Whole plans for every installer.
+  // Whole plans and edits for every installer.
   'src/wizard/delivery/second-change.contract.test.ts',
   'src/repositories/edit/deployment.contract.test.ts',
-  'src/core/operate/plan/table.test.ts',
-  // A shell for every line of a script.
-  'src/core/operate/runbook/stores/interruptions.contract.test.ts',
+  'src/cli/lint/write.contract.test.ts',
+  'src/core/operate/plan/{table,plan-states.contract,wrong-cluster.contract}.test.ts',
+  // Scripts that are stopped at each command.
+  'src/core/operate/runbook/stores/{backup-job,interruptions.contract}.test.ts',
   'src/diagnosis/commands/procedures.contract.test.ts',
+  // Every recorded manifest against the schemas of Kubernetes.
+  'src/core/chart/corpus/kubernetes-schemas.contract.test.ts',
 ].map(compileGlob)
 
 const isLater = (path: string): boolean => laterTests.some((pattern) => pattern.test(path))
