@@ -11,16 +11,19 @@ const laterTests = [
   'src/wizard/actions/{fleet,platforms,rebase,take-back}.contract.test.ts',
   'src/wizard/steps/{examples.contract,one-model.property}.test.ts',
   'scripts/generate/charts/{daily-job,hold-back}.test.ts',
-  // Whole plans and edits for every installer.
-  'src/wizard/delivery/second-change.contract.test.ts',
-  'src/repositories/edit/deployment.contract.test.ts',
-  'src/cli/lint/write.contract.test.ts',
-  'src/core/operate/plan/{table,plan-states.contract,wrong-cluster.contract}.test.ts',
+  // Whole plans, downloads and edits, mostly for every installer.
+  'src/{core/operate/plan,diagnosis,repositories,wizard/delivery}/**/*.contract.test.ts',
+  'src/core/operate/**/{table,*-runs}.test.ts',
+  'src/cli/plan/{plan,packages,fleet}.test.ts',
+  'src/cli/lint/{folder,write.contract}.test.ts',
   // Scripts that are stopped at each command.
-  'src/core/operate/runbook/stores/{backup-job,interruptions.contract}.test.ts',
-  'src/diagnosis/commands/procedures.contract.test.ts',
-  // Every recorded manifest against the schemas of Kubernetes.
+  'src/core/operate/runbook/**/{backup-job,interruptions.contract,runbook.shell}.test.ts',
+  // Every recorded manifest, every setting, and the largest files.
   'src/core/chart/corpus/kubernetes-schemas.contract.test.ts',
+  'src/app/settings/search.test.ts',
+  'src/core/text/values/limits.test.ts',
+  // The packaging of releases, and the tools of other tests.
+  'scripts/{build,test/drills,test/tools}/**',
 ].map(compileGlob)
 
 const isLater = (path: string): boolean => laterTests.some((pattern) => pattern.test(path))
