@@ -1,0 +1,1 @@
+"use strict";const e=require("./cli-messages.cjs");function t(t,n,r){if(r.length===0)return n;if(r.length>1||n.file)throw new e.t(`${t} takes one file; to merge several, pass each with --file`);return{...n,file:r}}Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return t}});
