@@ -44,6 +44,7 @@ describe('in this repository', () => {
 
   test.each([
     { changed: 'src/core/exchange/installers/argo-cd/pause.ts', guard: 'core/operate/plan/automation' },
+    { changed: 'src/core/exchange/installers/argo-cd/pause.ts', guard: 'cli/plan/owners' },
     { changed: 'src/repositories/fields/tables/flux.ts', guard: 'cli/plan/installer-fields' },
     { changed: 'docs/examples/new.yaml', guard: 'cli/manual-examples.contract' },
   ])('a change of $changed runs the distant test $guard', ({ changed, guard }) => {

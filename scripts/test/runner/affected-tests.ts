@@ -29,9 +29,7 @@ const contracts: Readonly<Record<string, readonly string[]>> = {
     'src/wizard/actions/listed-release.contract.test.ts',
   ],
   'src/core/{chart/generators,operate/runbook}/**': ['src/core/operate/runbook/**'],
-  'src/{core/chart/generators,core/checks/rules/persistence,repositories/edit}/**': [
-    'src/cli/lint/old-backup-job.test.ts',
-  ],
+  'src/core/{chart/generators,checks/rules/persistence}/**': ['src/cli/lint/old-backup-job.test.ts'],
   'src/core/{checks/kubernetes,text/formats}/**': ['src/core/checks/kubernetes/**'],
   'src/core/{checks/engine,checks/startup-validation,cluster/needs,cluster/topology}/**': [
     'src/core/checks/rules/*',
@@ -40,7 +38,8 @@ const contracts: Readonly<Record<string, readonly string[]>> = {
   'src/core/exchange/import/**': ['src/repositories/{import,trace}/**'],
   'src/core/exchange/installers/**': ['src/core/operate/**', 'src/wizard/delivery/deliver.contract.test.ts'],
   'src/core/text/{merge,paste}/**': ['src/core/exchange/paste/*', 'src/cli/lsp/check-text.test.ts'],
-  'src/repositories/**': ['src/{repositories,cli/plan}/**'],
+  'src/{core/exchange/import,core/exchange/installers,repositories}/**': ['src/cli/{lint,plan}/*'],
+  'src/repositories/**': ['src/repositories/**'],
   'src/wizard/{form,questions,set-ups,steps}/**': [
     'src/wizard/actions/{change-answer,perform}.test.ts',
     'src/app/form/*',

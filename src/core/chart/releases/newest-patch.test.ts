@@ -56,6 +56,11 @@ test('a minor version that is held back is offered, but neither chosen nor advis
   expect(adviseVersion({ today: '2040-02-01' }).minor).toBe('0.98')
 })
 
+test('a minor version whose releases are all held back gets the newest of them', () => {
+  listReleases({ '0.99.0': { heldBack: true }, '0.99.1': { heldBack: true } })
+  expect(resolveVersion('0.99').id).toBe('0.99.1@1')
+})
+
 test('a patch release with an unchanged chart needs no download', async () => {
   const openPackage = listReleases({ '0.36.2': {} })
   const catalog = await loadCatalog('0.36.2@1')
