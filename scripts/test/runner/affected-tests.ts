@@ -38,7 +38,10 @@ const contracts: Readonly<Record<string, readonly string[]>> = {
   'src/core/exchange/import/**': ['src/repositories/{import,trace}/**'],
   'src/core/exchange/installers/**': ['src/core/operate/**', 'src/wizard/delivery/deliver.contract.test.ts'],
   'src/core/text/{merge,paste}/**': ['src/core/exchange/paste/*', 'src/cli/lsp/check-text.test.ts'],
-  'src/{core/exchange/import,core/exchange/installers,repositories}/**': ['src/cli/{lint,plan}/*'],
+  'src/{core/exchange/import,core/exchange/installers,repositories}/**': [
+    'src/cli/{lint,plan}/*',
+    'src/cli/{headers,*.contract}.test.ts',
+  ],
   'src/repositories/**': ['src/repositories/**'],
   'src/wizard/{form,questions,set-ups,steps}/**': [
     'src/wizard/actions/{change-answer,perform}.test.ts',

@@ -3,7 +3,7 @@ import { compileGlob } from './paths.ts'
 
 export const isTest = (path: string): boolean => /\.test\.tsx?$/.test(path)
 
-/** `npm test` leaves these to CI. It has the tests of their modules, and journeys in a browser. */
+/** `npm test` leaves these to CI. `npm run check` still runs those that a change affects. */
 const laterTests = [
   // The whole page, and the built command line.
   '**/*.{page,process}.test.*',
