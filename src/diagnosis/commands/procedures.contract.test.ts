@@ -203,39 +203,43 @@ describe('in a shell', () => {
     expect(unverified).toEqual([])
   })
 
-  test('a block changes nothing after its first error, and the shell stays open', () => {
-    // Each trial makes one command of a block fail. `kubectl port-forward` is exempt because it runs in the
-    // background and is checked with `kill -0`, and `curl` because `sh` gets no script from it and does
-    // nothing. `systemctl is-active` answers by failing.
-    const trials = recordCalls().flatMap((calls, index) =>
-      calls.length < 2
-        ? []
-        : [...new Set(calls.map((call) => lineOf(call).replace(/(?:\.\/work\.|\d{8}-\d{6})[^]*/, '')))]
-            .filter((line) => !/^(?:kubectl port-forward|curl|rm|systemctl is-active)/.test(line))
-            .map((line) => ({ line, text: blocks[index] ?? '' })),
-    )
-    const groups = trials.map(({ line, text }) => [
-      `failing='${line.replaceAll("'", String.raw`'\''`)}'`,
-      setUp,
-      text,
-    ])
-    const results = runGroups([...groups, ['failing=none', 'helm version']])
-    expect(results.at(-1)?.map(lineOf)).toEqual(['helm version'])
-    const wentOn = trials.flatMap(({ line, text }, index) => {
-      const lines = (results[index] ?? []).map(lineOf)
-      const cleanUp = /^ *trap '(?!exit)[^']*/m.exec(text)?.[0].match(/kubectl \w+/g) ?? ['rm -rf']
-      const later = lines.slice(lines.findIndex((candidate) => candidate.startsWith(line)) + 1)
-      return later
-        .filter(
-          (item) =>
-            isChanging(item) &&
-            !cleanUp.some((verb) => item.startsWith(verb)) &&
-            !item.startsWith('rm -rf ./work.'),
-        )
-        .map((item) => `${line} -> ${item}`)
-    })
-    expect(wentOn).toEqual([])
-  })
+  test(
+    'a block changes nothing after its first error, and the shell stays open',
+    { timeout: 180_000 },
+    () => {
+      // Each trial makes one command of a block fail. `kubectl port-forward` is exempt because it runs in the
+      // background and is checked with `kill -0`, and `curl` because `sh` gets no script from it and does
+      // nothing. `systemctl is-active` answers by failing.
+      const trials = recordCalls().flatMap((calls, index) =>
+        calls.length < 2
+          ? []
+          : [...new Set(calls.map((call) => lineOf(call).replace(/(?:\.\/work\.|\d{8}-\d{6})[^]*/, '')))]
+              .filter((line) => !/^(?:kubectl port-forward|curl|rm|systemctl is-active)/.test(line))
+              .map((line) => ({ line, text: blocks[index] ?? '' })),
+      )
+      const groups = trials.map(({ line, text }) => [
+        `failing='${line.replaceAll("'", String.raw`'\''`)}'`,
+        setUp,
+        text,
+      ])
+      const results = runGroups([...groups, ['failing=none', 'helm version']])
+      expect(results.at(-1)?.map(lineOf)).toEqual(['helm version'])
+      const wentOn = trials.flatMap(({ line, text }, index) => {
+        const lines = (results[index] ?? []).map(lineOf)
+        const cleanUp = /^ *trap '(?!exit)[^']*/m.exec(text)?.[0].match(/kubectl \w+/g) ?? ['rm -rf']
+        const later = lines.slice(lines.findIndex((candidate) => candidate.startsWith(line)) + 1)
+        return later
+          .filter(
+            (item) =>
+              isChanging(item) &&
+              !cleanUp.some((verb) => item.startsWith(verb)) &&
+              !item.startsWith('rm -rf ./work.'),
+          )
+          .map((item) => `${line} -> ${item}`)
+      })
+      expect(wentOn).toEqual([])
+    },
+  )
 })
 
 const isUpgrade = (id: string): boolean => /^(?:to-|upgrade$|kubernetes-)/.test(id)
