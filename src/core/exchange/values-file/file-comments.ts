@@ -247,13 +247,15 @@ function copyCommentToPath({ getText }: FileComment, dottedPath: string): FileCo
 export function hasReplicasOnSeparateNodes(
   values: JsonObject,
   { replicasPath, schedulingPath }: { readonly replicasPath: Path; readonly schedulingPath: Path },
+  isSpreadWideEnough: (constraint: JsonObject) => boolean = () => true,
 ): boolean {
   const replicaCount = read.number(values, replicasPath) ?? 1
   const antiAffinityPath = [...schedulingPath, 'affinity', 'podAntiAffinity', affinityListKeys.required]
   const hasRequiredAntiAffinity = read.list(values, antiAffinityPath).length > 0
   const hasRequiredSpread = read
     .objectList(values, [...schedulingPath, 'topologySpreadConstraints'])
-    .some(({ whenUnsatisfiable, maxSkew }) => whenUnsatisfiable === 'DoNotSchedule' && maxSkew === 1)
+    .filter(({ whenUnsatisfiable, maxSkew }) => whenUnsatisfiable === 'DoNotSchedule' && maxSkew === 1)
+    .some(isSpreadWideEnough)
   return replicaCount > 1 && (hasRequiredAntiAffinity || hasRequiredSpread)
 }
 

@@ -1,5 +1,4 @@
 import { valuePaths } from '../../cluster/topology/paths.ts'
-import { affinityListKeys } from '../../cluster/topology/scheduling/anti-affinity.ts'
 import { getDnsLocation } from '../../cluster/topology/workloads.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
@@ -47,17 +46,14 @@ const hasRedundantStore: Condition = (values) => {
 
 /** Checks whether etcd survives a failed node. Of 4 members in 3 zones, 2 may share a node. */
 function keepsQuorum(values: JsonObject, statefulSetPath: Path): boolean {
-  const members = read.number(values, [...statefulSetPath, 'highAvailability', 'replicas']) ?? 1
+  const replicasPath = [...statefulSetPath, 'highAvailability', 'replicas']
+  const schedulingPath = [...statefulSetPath, 'scheduling']
+  const members = read.number(values, replicasPath) ?? 1
   if (members < 3) return false
-  const scheduling = read.object(values, [...statefulSetPath, 'scheduling'])
-  if (read.list(scheduling, ['affinity', 'podAntiAffinity', affinityListKeys.required]).length > 0)
-    return true
-  return read.objectList(scheduling, ['topologySpreadConstraints']).some((constraint) => {
-    const { whenUnsatisfiable, maxSkew, topologyKey } = constraint
-    if (whenUnsatisfiable !== 'DoNotSchedule' || maxSkew !== 1) return false
+  return hasReplicasOnSeparateNodes(values, { replicasPath, schedulingPath }, (constraint) => {
     // Like the failure simulation, this assumes enough nodes, and enough zones unless `minDomains` is set.
     const minDomains = read.number(constraint, ['minDomains']) ?? 1
-    if (topologyKey === 'kubernetes.io/hostname' || minDomains <= 1) return true
+    if (constraint['topologyKey'] === 'kubernetes.io/hostname' || minDomains <= 1) return true
     return Math.ceil(members / minDomains) < members / 2
   })
 }
