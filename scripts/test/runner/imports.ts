@@ -13,7 +13,6 @@ export interface Import {
   /** The words between its braces. */
   readonly names: readonly string[]
   readonly typeOnly: boolean
-  readonly lazy: boolean
 }
 
 export function readSources(): Sources {
@@ -30,6 +29,6 @@ export function importsOf(path: string, text: string): readonly Import[] {
     const target = eager ?? lazy ?? ''
     const file = target.startsWith('.') ? posix.join(posix.dirname(path), target.replace(/\?.*$/, '')) : null
     const names = /\{[^}]*\}/.exec(statement)?.[0].match(/\w+/g) ?? []
-    return { target, file, names, typeOnly: type !== undefined, lazy: lazy !== undefined }
+    return { target, file, names, typeOnly: type !== undefined }
   })
 }
