@@ -49,11 +49,16 @@ const dropSteps = [
 
 /** Removes the findings that other findings make redundant, and the findings about untouched defaults. */
 export function removeRedundantFindings(findings: Findings, overrides: JsonObject): Findings {
-  let remainingFindings = findings
-  for (const dropFindings of dropSteps) {
-    remainingFindings = dropFindings(remainingFindings)
-  }
-  return remainingFindings.filter((finding) => !isAboutUntouchedDefault(finding, overrides))
+  // Errors and warnings are judged without the notes, so that no step can let a note hide one of them.
+  const remainingFaults = new Set(runDropSteps(findings.filter(({ severity }) => severity !== 'info')))
+  const remainingFindings = new Set(runDropSteps(findings))
+  return findings
+    .filter((finding) => (finding.severity === 'info' ? remainingFindings : remainingFaults).has(finding))
+    .filter((finding) => !isAboutUntouchedDefault(finding, overrides))
+}
+
+function runDropSteps(findings: Findings): Findings {
+  return dropSteps.reduce((remainingFindings, dropFindings) => dropFindings(remainingFindings), findings)
 }
 
 /** Some rules stay silent until the user sets one of the settings that the rule lists. */
