@@ -250,7 +250,7 @@ const layers: readonly {
   },
   {
     folder: 'core/cluster/host',
-    may: ['core/cluster/topology'],
+    may: ['core/chart/facts', 'core/cluster/topology'],
     packages: [],
     why: 'it parses kubectl output about the host cluster, and checks nothing',
   },

@@ -53,7 +53,7 @@ describe('render', () => {
     expect(await tryRun(['render'])).toEqual({
       code: 0,
       out: result?.ok ? dumpManifests(result.manifests) : '',
-      err: expect.stringMatching(/^We reconstructed chart .*\n$/),
+      err: expect.stringMatching(/^These manifests were not compared .*\n$/),
     })
   })
 

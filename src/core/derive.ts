@@ -220,6 +220,7 @@ function checkHostCluster(
   const lacksClusterRole = needsDisabledClusterRole(
     { effectiveValues, overrides: minimalOverrides },
     renderObjectsForOverrides,
+    config.release.namespace,
   )
   return listHostChecks(
     config,

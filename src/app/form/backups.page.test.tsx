@@ -15,7 +15,7 @@ import { openPage } from '../page.fixture.tsx'
 const open = (config: Partial<Config> = {}, at = 'persistence') =>
   openPage({ at, config: { ...defaultConfig, ...config } })
 const written = (): JsonObject => getWizardState().view.minimalOverrides
-const answer = (name: string, question = 'Scheduled snapshots'): HTMLInputElement =>
+const answer = (name: string, question = 'Backups by vCluster Platform'): HTMLInputElement =>
   within(screen.getByRole('radiogroup', { name: question })).getByRole('radio', { name })
 const faults = (): readonly string[] =>
   getWizardState()
@@ -70,7 +70,7 @@ test.each<[Partial<Config>, RegExp]>([
   [{ chart: '0.22' }, /0.26 or later. Take a snapshot of the volume/],
 ])('says what works instead, and leads to the runbook: %j', async (config, advice) => {
   const { user } = await open(config)
-  expect(screen.queryByRole('radiogroup', { name: 'Scheduled snapshots' })).toBeNull()
+  expect(screen.queryByRole('radiogroup', { name: 'Backups by vCluster Platform' })).toBeNull()
   screen.getByText(advice)
   await user.click(screen.getByRole('button', { name: 'Show in the runbook' }))
   const chapter = await screen.findByRole('heading', { name: 'Back up' })

@@ -4,11 +4,11 @@ import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { Group, LabelledRow } from '../../ui/Group.tsx'
 import { Panel, StatusText } from '../../ui/Panel.tsx'
-import { dispatchEdit } from '../base/state/dispatch.ts'
-import { getWizardState, useWizard } from '../base/state/store.ts'
+import { useWizard } from '../base/state/store.ts'
 import styles from './HostDialog.module.css'
 import { hostRequirementMessages as messages } from './host-messages.ts'
 import { ShellCommands } from '../base/export/ShellCommands.tsx'
+import { addConfirmedCheck, removeConfirmedCheck } from '../base/form/confirmed-checks.ts'
 
 // Lists the requirements that the host cluster must meet for this configuration, and whether it is known to
 // meet them.
@@ -35,22 +35,6 @@ export function HostRequirementList(): React.JSX.Element | null {
       </Panel>
     </Group>
   )
-}
-
-/**
- * Records that the user has confirmed something. The confirmation is kept in the config, because the values
- * file has no place for it.
- */
-export function addConfirmedCheck(id: string): void {
-  dispatchEdit({ confirmedChecks: [...listOtherConfirmedIds(id), id] })
-}
-
-function removeConfirmedCheck(id: string): void {
-  dispatchEdit({ confirmedChecks: listOtherConfirmedIds(id) })
-}
-
-function listOtherConfirmedIds(excludedId: string): readonly string[] {
-  return getWizardState().config.confirmedChecks.filter((id) => id !== excludedId)
 }
 
 /** Shows whether a requirement is met. If that is not known, the user can confirm it by hand. */

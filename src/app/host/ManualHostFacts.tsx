@@ -22,8 +22,8 @@ import { useWizard } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { dispatchAnswer, dispatchEdit } from '../base/state/dispatch.ts'
 import { parseHostVersion } from './host-version.ts'
-import { addConfirmedCheck } from './HostRequirementList.tsx'
 import { manualFactMessages as messages } from './host-messages.ts'
+import { addConfirmedCheck } from '../base/form/confirmed-checks.ts'
 
 // The fields in which the user enters facts about the host cluster by hand, because rules need them: its
 // platform, nodes, zones and Kubernetes version, and the licence. An empty field means that the fact is not

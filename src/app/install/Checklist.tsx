@@ -7,6 +7,7 @@ import { ScriptBlock } from './ScriptBlock.tsx'
 import styles from './InstallSteps.module.css'
 import { describeNeedForBash } from '../base/export/ShellCommands.tsx'
 import { Prose } from '../../ui/Prose.tsx'
+import { addConfirmedCheck, removeConfirmedCheck, needsConfirmation } from '../base/form/confirmed-checks.ts'
 
 // The checklist on the Install step. It lists the requirements for the host cluster, each with a command that
 // checks it.
@@ -31,6 +32,7 @@ export const HostChecklist = ({ rows }: { readonly rows: readonly ChecklistRow[]
 
 function RequirementRow({ row }: { readonly row: ChecklistRow }): React.JSX.Element {
   const status = useWizard((state) => getRequirementStatus(row, state))
+  const canConfirm = useWizard(({ view }) => needsConfirmation(row.id, view))
   return (
     <details open={status === 'missing'}>
       <summary>
@@ -40,6 +42,17 @@ function RequirementRow({ row }: { readonly row: ChecklistRow }): React.JSX.Elem
         <ScriptWithShellHint script={row.script} />
         <p>{row.expectedOutput}</p>
         {row.remedies.length > 0 && <HostSetupCommands remedies={row.remedies} />}
+        {canConfirm && status !== 'each' && (
+          <label className={styles['confirm']}>
+            <input
+              type="checkbox"
+              aria-label={`${t`I have checked this`}: ${row.title}`}
+              checked={status === 'confirmed'}
+              onChange={({ target }) => (target.checked ? addConfirmedCheck : removeConfirmedCheck)(row.id)}
+            />
+            {t`I have checked this`}
+          </label>
+        )}
       </div>
     </details>
   )

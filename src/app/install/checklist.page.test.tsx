@@ -1,8 +1,9 @@
-import { render, screen } from '@testing-library/react'
+import { fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
 import { openPage } from '../page.fixture.tsx'
 import { StepBody } from './StepBody.tsx'
+import { getWizardState } from '../base/state/store.ts'
 
 test('a need is a closed row with its command, the expected result and the remedy', async () => {
   const overrides = {
@@ -32,4 +33,14 @@ test.each([
   const { container } = render(<StepBody step={step} needsBash={false} />)
   const parts = [...container.querySelectorAll('pre, p')].filter((part) => !part.closest('details'))
   expect(parts.map(({ localName }) => localName).join(' ')).toBe(shown)
+})
+
+test('a Role that we cannot see counts as missing until its row is confirmed', async () => {
+  const overrides = { exportKubeConfig: { additionalSecrets: [{ name: 'a', namespace: 'argocd' }] } }
+  await openPage({ config: { ...defaultConfig, overrides }, at: 'install' })
+  const checkbox = await screen.findByLabelText(/^I have checked this: .* Role in argocd/)
+  fireEvent.click(checkbox)
+  await waitFor(() => expect(getWizardState().view.outage).toBeFalsy())
+  fireEvent.click(checkbox)
+  await waitFor(() => expect(getWizardState().view.outage).toBeTruthy())
 })

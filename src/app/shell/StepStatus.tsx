@@ -63,7 +63,7 @@ export default function StepStatus({ stepId, isCurrent }: StepStatusProps): Reac
         count={warningCount}
         text={t`${warningCount} warning${pluralSuffix(warningCount)}`}
       />
-      <Badge icon="info" count={licenceCount} text={t`Needs a licence`} />
+      <Badge icon="info" count={licenceCount} text={t`Needs vCluster Platform`} />
       {isInvolved && !hasBadge && <Dot />}
       {summary !== undefined && <small className={styles['summary']}>{summary}</small>}
     </>

@@ -38,7 +38,7 @@ test('a warning counts in its step, in Findings and in the status, until "Start 
   const { user, values } = await visitPage('persistence')
   const first = values()
   act(() => dispatchEdit({ edits: [{ op: 'set', path: etcd, value: 4 }] }))
-  await screen.findByRole('link', { name: /^High availability 1 warning ?One node may fail$/ })
+  await screen.findByRole('link', { name: /^High availability 1 warning ?Tolerates one failed node$/ })
   screen.getByRole('link', { name: 'Findings 1 warning' })
   expect(screen.getByRole('link', { name: '1 warning' }).getAttribute('href')).toBe('#findings')
 

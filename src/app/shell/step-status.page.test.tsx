@@ -136,7 +136,7 @@ test('an invalid name marks Start, and "Start over" forgets the text of other st
 
 test.each([
   [/^Access 1 value to fill in/, { ingress: { enabled: true } }],
-  [/^Backing store Needs a licence/, { backingStore: { etcd: { embedded: { enabled: true } } } }],
+  [/^Backing store Needs vCluster Platform/, { backingStore: { etcd: { embedded: { enabled: true } } } }],
   [/^Persistence 1 error/, { statefulSet: { persistence: { volumeClaim: { sise: '8Gi' } } } }],
   [/^High availability 1 error/, { statefulSet: { resources: { limits: { memroy: '8Gi' } } } }],
   [/^Install 1 error/, { noSuchSetting: true }],

@@ -6,6 +6,7 @@ import {
 } from '../../core/cluster/host/index.ts'
 import { formatColumns, toPrintableLine } from '../safe-text.ts'
 import { pluralSuffix } from '../../i18n/index.ts'
+import { findKindToShow } from '../../core/index.ts'
 
 // The text that the command `cluster` prints: what we learned about the host cluster from the output of
 // kubectl.
@@ -164,7 +165,7 @@ function formatStorageClassRow(storageClass: HostObject<'storageClasses'>): Row 
   return [
     storageClass.isDefault ? `${storageClass.name} (default)` : storageClass.name,
     storageClass.provisioner ?? '',
-    storageClass.disk ?? '',
+    findKindToShow(storageClass, null) ?? '',
     storageClass.binding ?? '',
     storageClass.expands === false ? 'cannot be expanded' : '',
   ]

@@ -28,6 +28,9 @@ import { listTenantWorkloadChecks } from '../cluster/needs/workloads.ts'
 import { formatCommandText } from '../text/shell/command.ts'
 import { read } from '../text/values/tree.ts'
 import { listSafeguardChecks } from '../cluster/needs/aks-safeguards.ts'
+import { listPassthroughChecks } from '../cluster/needs/tls-passthrough.ts'
+import { listExportChecks } from '../cluster/needs/kubeconfig-export.ts'
+import { listDnsLoginChecks } from '../cluster/needs/pull-secrets.ts'
 
 export type {
   AnsweredCheck,
@@ -35,6 +38,7 @@ export type {
   RequiredHostObject,
   LabelRequirement,
 } from '../cluster/needs/check.ts'
+
 export { needsDisabledClusterRole } from '../cluster/needs/permissions.ts'
 
 // A host check is something that must exist on the host cluster before the installation, such as a storage
@@ -125,12 +129,18 @@ function collectChecks(input: CheckInput, imageCopyCommands: string): readonly H
     ...listNodeChecks(input),
     ...listSafeguardChecks({ cluster, release, host: hostFacts }, renderedObjects),
     ...listIngressClassChecks(input),
+    ...listPassthroughChecks(installation.effectiveValues),
+    ...omitChecks(
+      listExportChecks(installation.effectiveValues, release, installation.manifests),
+      isObjectProvided,
+    ),
     ...renderedObjects.flatMap(listCustomKindChecks),
     ...listSyncedKindChecks(installation.effectiveValues),
     ...listTenantChecks(input),
     ...settingChecks,
     ...listServiceNameConflictChecks(installation.effectiveValues, release),
     ...listChartDownloadChecks(installation.effectiveValues),
+    ...listDnsLoginChecks(installation.effectiveValues, release),
   ]
 }
 

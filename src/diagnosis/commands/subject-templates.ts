@@ -37,9 +37,8 @@ export function listTemplatesForSubject(
       followUpTemplates.events,
     ]
   }
-  // The description of the release includes its volume claims. If the name of the release is unknown, we list
-  // the claims instead.
-  if (kind === 'persistentvolumeclaim' && !isReleaseKnown) return [followUpTemplates.volumeClaims]
+  // The description of the release includes only its own volume claims, and not those of workloads.
+  if (kind === 'persistentvolumeclaim' && !isPartOfRelease) return [followUpTemplates.volumeClaims]
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return [followUpTemplates.events]
   const canSelectRelease = isReleaseKnown || hasKnownNamespace(placeholderValues)

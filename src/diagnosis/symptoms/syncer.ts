@@ -1,6 +1,6 @@
 import { defects } from '../../core/chart/facts/defects.ts'
 import { wrapInVclusterConnect, restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
-import { settingEquals } from './shared-conditions.ts'
+import { settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
 // The known messages that appear when the syncer, which copies objects between the virtual cluster and the
@@ -51,6 +51,30 @@ const missingPermissionCause: Cause = {
       editsValuesFile: true,
     },
   ],
+}
+
+function buildExportCause(exportSetting: string): Omit<Cause, 'title'> {
+  return {
+    assumedPermissionState: 'missing',
+    requiredConditions: [settingIsSet(`exportKubeConfig.${exportSetting}`)],
+    supportingPatterns: [
+      /cannot (?:list|watch) resource "(?:pods|services)" in API group "" in the namespace/,
+    ],
+    // The second pattern matches a denial in the control plane's own namespace.
+    excludingPatterns: [
+      /" at the cluster scope/,
+      /serviceaccount:([\w-]{1,63}):.{1,400} in the namespace "\1"/,
+    ],
+    lintRuleId: 'export-secret-access',
+    checkCommand: 'helm get values $VC --namespace=$NS',
+    outputIfConfirmed: 'exportKubeConfig names the namespace of the message.',
+    steps: [
+      {
+        text: 'Remove that namespace from exportKubeConfig. Or create a Role there with the fix of the finding export-secret-access.',
+        editsValuesFile: true,
+      },
+    ],
+  }
 }
 
 /**
@@ -338,6 +362,14 @@ export const syncerSymptoms: readonly Symptom[] = [
             text: 'Diagnose again with the values file: it shows whether the chart leaves the right out, or someone removed it.',
           },
         ],
+      },
+      {
+        ...buildExportCause('additionalSecrets'),
+        title: 'The control plane exports a kubeconfig to a namespace in which it has no Role',
+      },
+      {
+        ...buildExportCause('secret.namespace'),
+        title: 'The control plane has no Role in the namespace of exportKubeConfig.secret',
       },
     ],
   },

@@ -1,6 +1,7 @@
 import type { HostStorageClass } from '../../core/cluster/host/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { SuggestionProvider, Suggestion } from './step.ts'
+import { unsuitableStorageKinds } from '../../core/index.ts'
 
 // Suggests values for fields that name a class, such as a storage class, from what kubectl has reported about
 // the host cluster.
@@ -20,13 +21,12 @@ const diskDescriptions: Readonly<Record<NonNullable<HostStorageClass['disk']>, (
   'net-file': () => t`File share: unsuitable for etcd.`,
   object: () => t`Object storage: unsuitable for etcd.`,
 }
-const disksUnsuitableForEtcd: readonly HostStorageClass['disk'][] = ['hdd', 'net-file', 'object']
 
 function describeStorageClass({ name, disk, isDefault }: HostStorageClass): Suggestion {
   const diskDescription = disk === null ? '' : diskDescriptions[disk]()
   const note = isDefault ? t`Default class. ${diskDescription}`.trim() : diskDescription
   const suggestion = { value: name, note }
-  return disksUnsuitableForEtcd.includes(disk) ? { ...suggestion, isDiscouraged: true } : suggestion
+  return unsuitableStorageKinds.includes(disk) ? { ...suggestion, isDiscouraged: true } : suggestion
 }
 
 const sortPositions = { best: 0, default: 1, ordinary: 2, discouraged: 3 }
@@ -43,7 +43,7 @@ export function rankHostStorageClasses(
   bestClassName: string | null = null,
 ): readonly Suggestion[] {
   const getSortPosition = (storageClass: HostStorageClass): number => {
-    const isDiscouraged = !canProvision(storageClass) || disksUnsuitableForEtcd.includes(storageClass.disk)
+    const isDiscouraged = !canProvision(storageClass) || unsuitableStorageKinds.includes(storageClass.disk)
     if (isDiscouraged) return sortPositions.discouraged
     if (storageClass.name === bestClassName) return sortPositions.best
     return storageClass.isDefault ? sortPositions.default : sortPositions.ordinary

@@ -77,6 +77,7 @@ function createImageSummariser(path: string): Summariser {
 }
 
 export const vclusterImageFields = buildImageFields(controlPlanePath, 'vCluster', {
+  registry: { help: 'Only for this image.' },
   repository: {
     help: 'The open-source build has no Platform features.',
     suggestions: suggestVclusterBuilds,

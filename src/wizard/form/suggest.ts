@@ -9,6 +9,7 @@ import {
   type Platform,
   toMinor,
   getTestedKubernetesRange,
+  findKindToShow,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { rankHostStorageClasses } from './host-classes.ts'
@@ -171,7 +172,10 @@ export const suggestStorageClassNames: SuggestionProvider = ({ cluster, host }) 
   if (host?.storageClasses) {
     const bestClassName = chooseStartingPointStorageClass({ cluster, host })
     return rankHostStorageClasses(
-      host.storageClasses,
+      host.storageClasses.map((storageClass) => ({
+        ...storageClass,
+        disk: findKindToShow(storageClass, platform),
+      })),
       (storageClass) => isStorageClassUsable(storageClass, host),
       bestClassName,
     )

@@ -79,7 +79,6 @@ limits:
   cpu: 500m
   memory: 512Mi`,
   podSecurityContext: `fsGroup: 12345
-runAsNonRoot: true
 seccompProfile:
   type: RuntimeDefault`,
   containerSecurityContext: `allowPrivilegeEscalation: false

@@ -254,8 +254,8 @@ export const mainQuestions: readonly CompleteQuestion[] = [
     when: [hasHostCluster],
     answers: () => [
       { value: 'none', title: t`Stops if a node fails` },
-      { value: 'one', title: t`One node may fail` },
-      { value: 'two', title: t`Two nodes may fail` },
+      { value: 'one', title: t`Tolerates one failed node` },
+      { value: 'two', title: t`Tolerates two failed nodes` },
     ],
     describe: describeAvailability,
     describeForStepList: describeAvailability,

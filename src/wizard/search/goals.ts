@@ -30,6 +30,7 @@ const serviceWords = 'service|svc'
 const claimWords = 'pvc|volume|persistentvolumeclaim'
 const virtualClusterWords = 'vcluster|cluster|release|instance'
 const controlPlaneWords = 'controlplane|syncer|apiserver'
+const sandboxWords = 'sandbox|sandboxed|gvisor|runsc|kata|untrusted'
 const withoutWords = 'no|not|without|disable|turnoff|ohne|kein|keine'
 const permissionWords = 'permission|right|privilege|rbac|rechte|berechtigungen'
 
@@ -67,7 +68,7 @@ export const searchGoals: readonly SearchGoal[] = [
     paths: ['networking.replicateServices.fromHost'],
     phrases: [
       `${serviceWords}|database|headless ${hostWords}`,
-      `${serviceWords}|headless ${hostWords} reach|access|connect|call|map|mapping|erreichen|${copyWords}`,
+      `${serviceWords}|headless ${hostWords} reach|access|connect|call|map|mapping|resolve|dns|erreichen|${copyWords}`,
       `${serviceWords} map|mapping`,
     ],
   },
@@ -222,13 +223,21 @@ export const searchGoals: readonly SearchGoal[] = [
     paths: ['sync.toHost.namespaces', 'experimental.multiNamespaceMode'],
     phrases: [`namespace ${syncWords}|tohost|multi|multiple`, 'name original|rewritten|translated'],
   },
-  { paths: ['networking.advanced.fallbackHostCluster'], phrases: [`dns|nameserver|resolve ${hostWords}`] },
+  {
+    paths: ['networking.advanced.fallbackHostCluster'],
+    phrases: [`dns|nameserver|resolve ${hostWords}`, `dns|resolve ${hostWords} ${serviceWords}`],
+  },
   {
     paths: ['controlPlane.hostPathMapper'],
     phrases: ['log|logging collect|collector|loki|promtail|fluentd|fluentbit|filebeat'],
   },
 
   // What tenants must not do.
+  {
+    paths: ['sync.toHost.pods.runtimeClassName'],
+    phrases: [sandboxWords, `${sandboxWords} ${tenantWords}|pod|code`],
+  },
+  { paths: ['controlPlane.statefulSet.runtimeClassName'], phrases: [`${sandboxWords} ${controlPlaneWords}`] },
   {
     paths: ['sync.fromHost.nodes.selector.labels'],
     phrases: [
@@ -266,7 +275,8 @@ export const searchGoals: readonly SearchGoal[] = [
     phrases: [
       'podsecuritystandard',
       'podsecurityadmission',
-      'harden|hardening|härten|cis',
+      'harden|hardening|härten|cis|untrusted',
+      `untrusted ${tenantWords}|pod|code`,
       `privileged|privilegierte|hostpath|hostnetwork|root block|forbid|prevent|deny|disallow|restrict|stop|verbieten|${tenantWords}`,
       'privileged pod',
     ],

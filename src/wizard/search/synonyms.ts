@@ -60,7 +60,6 @@ export const synonymsByPath: Readonly<Record<string, string>> = {
   'controlPlane.statefulSet.persistence.volumeClaim.size': 'pvc disk space gigabytes',
   'controlPlane.statefulSet.persistence.volumeClaim.storageClass': 'pvc disk ssd gp3',
   'controlPlane.statefulSet.resources': 'cpu memory ram requests limits oom speicher arbeitsspeicher',
-  'controlPlane.statefulSet.runtimeClassName': 'gvisor kata sandbox',
   'controlPlane.statefulSet.scheduling.affinity':
     'anti affinity anti-affinity antiaffinity spread nodes podantiaffinity',
   'controlPlane.statefulSet.scheduling.podManagementPolicy': 'rolling update start order',

@@ -2,6 +2,7 @@ import {
   listMapperAndAgentChecks,
   listNetworkPolicyTestSteps,
   listHostPathMapperSteps,
+  listDnsLoginSteps,
 } from '../../core/index.ts'
 import { auditLogSetUp } from '../steps/access/audit.ts'
 import { apiAccessSetUp } from '../steps/access/set-up.ts'
@@ -54,6 +55,7 @@ export const setUps: readonly SetUp[] = [
   oidcSetUp,
   ...scheduledSnapshotSetUps,
   cloudIdentitySetUp,
+  { listPostInstallSteps: listDnsLoginSteps },
   networkPolicyTestSetUp,
   hostSoftwareSetUp,
   tokenSecretsSetUp,

@@ -121,14 +121,14 @@ function ofPicture({ config, view, parts, failures }: Tried): readonly string[] 
   )
 }
 
-const mayFail = ['Stops if a node fails', 'One node may fail', 'Two nodes may fail']
+const mayFail = ['Stops if a node fails', 'Tolerates one failed node', 'Tolerates two failed nodes']
 
 /** The words for what the pods survive, or for what their replicas would survive if each had its own node. */
 function describeAvailability(parts: readonly JudgedComponent[], failures: number): string {
   const spare = Math.min(...parts.map(({ replicas, needed }) => replicas - needed))
   const intended = parts[0]?.replicas === 1 ? 0 : Math.max(1, spare)
   if (failures < intended) return `May stop if ${intended === 1 ? 'a node fails' : `${intended} nodes fail`}`
-  return mayFail[failures] ?? `${failures} nodes may fail`
+  return mayFail[failures] ?? `Tolerates ${failures} failed nodes`
 }
 
 function ofSummaries({ config, view, parts, failures }: Tried): readonly string[] {

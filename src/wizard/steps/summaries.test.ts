@@ -82,7 +82,7 @@ const withDns = (deployment: JsonObject) =>
 
 test('says "One replica per node" only if that holds for CoreDNS, too', () => {
   expect(withDns({ replicas: 2 })).toMatchObject({
-    'high-availability': 'One node may fail',
+    'high-availability': 'Tolerates one failed node',
     scheduling: 'One replica per node',
   })
   expect(withDns({ replicas: 2, topologySpreadConstraints: [] })).toMatchObject({

@@ -38,7 +38,7 @@ test('says what was decided, also to a reader who has only the values', () => {
 
     - **Distro:** k8s 1.36, vCluster 0.38
     - **Backing store:** Deployed etcd
-    - **High availability:** One node may fail (Control plane × 3, etcd × 3, CoreDNS × 2)
+    - **High availability:** Tolerates one failed node (Control plane × 3, etcd × 3, CoreDNS × 2)
     - **Scheduling:** One replica per node
     - **Persistence:** 3 × 10 Gi, gp3
 
@@ -162,7 +162,7 @@ test('differences are answers, and the settings that those do not explain', () =
     ),
   ).toMatchInlineSnapshot(`
     [
-      "High availability: One node may fail > Two nodes may fail",
+      "High availability: Tolerates one failed node > Tolerates two failed nodes",
       "etcd: Topology spread: Preferred > Required",
       "Persistence: 3 × 10 Gi, gp3 > 5 × 10 Gi, gp3",
       "Install with: Argo CD > Flux",

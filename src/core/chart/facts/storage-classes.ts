@@ -1,164 +1,140 @@
+import type { JsonObject } from '../../text/json.ts'
+import { read } from '../../text/values/tree.ts'
 import type { Platform } from './platform.ts'
+import {
+  classifyName,
+  unsuitableStorageKinds,
+  type NameVerdict,
+  type StorageKind,
+} from './storage-class-names.ts'
+import { findStorageDriver, type StorageDriver } from './storage-drivers.ts'
 
-// Guesses from the name of a storage class what kind of storage is behind it, so that rules can tell whether
-// it suits the backing store.
+export { unsuitableStorageKinds, type StorageKind }
 
-/**
- * `ssd-burst`: SSD whose throughput grows with its size. `net-block`: replicated block storage whose speed
- * depends on its pool. `local`: bound to a node.
- */
-export type StorageKind = 'ssd' | 'ssd-burst' | 'hdd' | 'net-block' | 'net-file' | 'object' | 'local'
+// Judges a storage class from whatever is known: its name, its provisioner and its parameters. Parameters can
+// contain logins, so the host facts keep only what `readStatedKind` makes of them.
 
-/**
- * `high`: the platform creates the class. `medium`: the project's sample or chart uses the name. `low`:
- * guessed from the name.
- */
-type Confidence = 'high' | 'medium' | 'low'
-
-/** Storage classes that have the same kind of storage behind them. */
-interface KnownClasses {
-  /** This is empty for software that runs anywhere. */
-  readonly platforms: readonly Platform[]
-  /** Each is an exact name, or a prefix that ends with `*`. */
-  readonly names: readonly string[]
-  readonly kind: StorageKind
-  readonly confidence: Confidence
+interface KnownClass {
+  readonly name: string
+  readonly provisioner?: string | null
+  /** The result of `readStatedKind`. It is null if the parameters were not read, as in kubectl's table. */
+  readonly disk?: StorageKind | null
 }
 
-const eks: readonly Platform[] = ['eks']
-const gke: readonly Platform[] = ['gke']
-const aks: readonly Platform[] = ['aks']
-const openshift: readonly Platform[] = ['openshift']
-const anyPlatform: readonly Platform[] = []
-
-function defineClasses(
-  platforms: readonly Platform[],
-  spaceSeparatedNames: string,
-  kind: StorageKind,
-  confidence: Confidence,
-): KnownClasses {
-  return { platforms, names: spaceSeparatedNames.split(' '), kind, confidence }
+interface StorageVerdict {
+  /** Null if nothing tells. */
+  readonly kind: StorageKind | null
+  readonly confidence: NameVerdict['confidence'] | null
+  /** Whether the volumes are bound to a node, whatever their medium. */
+  readonly isLocal: boolean
+  /** Whether more than a word in its name shows that the class is block storage outside the node. */
+  readonly isKnownBlock: boolean
 }
 
-/**
- * Storage classes by platform. Source: aws-ebs-csi-driver docs/parameters.md, Amazon EKS notes on Kubernetes
- * 1.30, AKS documentation concepts-storage.md, GKE documentation, and the sample classes of the storage
- * projects.
- * @checked 2026-12-25
- */
-const knownClasses: readonly KnownClasses[] = [
-  defineClasses(eks, 'gp3 ebs-gp3', 'ssd', 'medium'), // You create it; 3000 IOPS and 125 MB/s at any size
-  defineClasses(eks, 'gp2', 'ssd-burst', 'high'), // Comes with EKS; 3 IOPS per GiB, no default class since 1.30
-  defineClasses(eks, 'ebs-csi-default-sc', 'ssd', 'medium'), // gp3, created by the EBS driver chart on request
-  defineClasses(eks, 'auto-ebs-sc', 'ssd', 'low'), // You create it on EKS Auto Mode
-  defineClasses(eks, 'io1 io2', 'ssd', 'medium'), // You create it; provisioned IOPS
-  defineClasses(eks, 'st1 sc1 standard', 'hdd', 'medium'), // Hard disks
-  defineClasses(eks, 'efs efs-sc', 'net-file', 'medium'), // NFS
-  defineClasses(gke, 'dynamic-rwo', 'ssd', 'high'), // Comes with GKE 1.35.3 and later; Hyperdisk or persistent disk, by node
-  defineClasses(gke, 'premium-rwo', 'ssd', 'high'), // Comes with GKE; SSD persistent disk
-  defineClasses(gke, 'standard-rwo', 'ssd', 'high'), // Comes with GKE; balanced persistent disk, the usual default
-  defineClasses(gke, 'standard', 'hdd', 'high'), // Comes with GKE; the old class, on hard disks
-  defineClasses(gke, 'standard-rwx premium-rwx enterprise-rwx zonal-rwx', 'net-file', 'high'), // Filestore
-  defineClasses(gke, 'hyperdisk-throughput*', 'hdd', 'medium'), // You create it; 10 to 30 ms, like hard disks
-  defineClasses(gke, 'hyperdisk-*', 'ssd', 'low'), // You create it
-  defineClasses(gke, 'pd-ssd pd-balanced', 'ssd', 'medium'), // A disk type; you create a class with this name
-  defineClasses(gke, 'pd-standard', 'hdd', 'medium'), // A disk type; you create a class with this name
-  defineClasses(aks, 'managed-csi-premium managed-premium managed-csi-premium-v2', 'ssd', 'high'), // Comes with AKS; Premium SSD
-  defineClasses(aks, 'managed-csi managed default', 'ssd', 'high'), // Comes with AKS; Standard SSD
-  defineClasses(aks, 'azurefile azurefile-csi', 'net-file', 'high'), // SMB on standard storage
-  defineClasses(aks, 'azurefile-premium azurefile-csi-premium', 'net-file', 'high'), // SMB on SSD, still a file share
-  defineClasses(aks, 'azureblob-nfs-premium azureblob-fuse-premium', 'object', 'high'), // Object storage
-  defineClasses(openshift, 'ocs-storagecluster-ceph-rbd', 'net-block', 'high'), // Comes with OpenShift Data Foundation
-  defineClasses(openshift, 'ocs-storagecluster-cephfs', 'net-file', 'high'), // CephFS
-  defineClasses(openshift, 'gp3-csi ssd-csi managed-csi', 'ssd', 'medium'), // Created by the storage operator on a cloud
-  defineClasses(openshift, 'gp2-csi', 'ssd-burst', 'medium'), // Created by the storage operator on AWS
-  defineClasses(openshift, 'standard-csi', 'hdd', 'low'), // Default on Google Cloud and OpenStack
-  defineClasses(openshift, 'thin-csi', 'net-block', 'medium'), // vSphere; depends on the datastore
-  defineClasses(['kind'], 'standard hostpath', 'local', 'high'), // A directory on the node
-  defineClasses(anyPlatform, 'local-path microk8s-hostpath', 'local', 'high'), // A directory on the node
-  defineClasses(
-    anyPlatform,
-    'openebs-hostpath openebs-device openebs-lvmpv openebs-zfspv',
-    'local',
-    'medium',
-  ), // Bound to a node
-  defineClasses(anyPlatform, 'mayastor openebs-single-replica', 'net-block', 'medium'), // NVMe over TCP
-  defineClasses(anyPlatform, 'longhorn longhorn-static', 'net-block', 'high'), // Replicated; one replica is enough under etcd
-  defineClasses(anyPlatform, 'rook-ceph-block ceph-block csi-rbd-sc', 'net-block', 'medium'), // Ceph block devices
-  defineClasses(anyPlatform, 'rook-cephfs ceph-filesystem csi-cephfs-sc', 'net-file', 'medium'), // CephFS
-  defineClasses(anyPlatform, 'nfs-client nfs-csi nfs', 'net-file', 'medium'), // NFS
-  defineClasses(anyPlatform, 'smb glusterfs* juicefs*', 'net-file', 'low'), // A file protocol
-  defineClasses(anyPlatform, 's3*', 'object', 'low'), // Object storage
-  defineClasses(anyPlatform, 'thin vsphere-*', 'net-block', 'low'), // Depends on the vSphere datastore
-  defineClasses(anyPlatform, 'csi-cinder-* cinder-*', 'net-block', 'low'), // Depends on the OpenStack volume type
-  defineClasses(anyPlatform, 'do-block-storage', 'ssd', 'medium'), // DigitalOcean volumes
-  defineClasses(anyPlatform, 'linode-block-storage linode-block-storage-retain', 'ssd', 'medium'), // Linode volumes
-  defineClasses(anyPlatform, 'hcloud-volumes', 'ssd', 'medium'), // Hetzner volumes
-  defineClasses(anyPlatform, 'alicloud-disk-ssd alicloud-disk-essd', 'ssd', 'medium'), // Alibaba SSD disks
-  defineClasses(anyPlatform, 'alicloud-disk-efficiency', 'hdd', 'medium'), // Alibaba disks as slow as hard disks
-  defineClasses(anyPlatform, 'px-*', 'net-block', 'low'), // Portworx; depends on pool and profile
-]
+export const isFileOrObject = (kind: string | null | undefined): kind is 'net-file' | 'object' =>
+  kind === 'net-file' || kind === 'object'
 
-type StorageClassification = Pick<KnownClasses, 'kind' | 'confidence'>
-
-/** Words in an unknown name that hint at its kind of storage. The first match counts. */
-const nameHints: readonly { readonly pattern: RegExp; readonly kind: StorageKind }[] = [
-  { pattern: /s3|blob|fuse/, kind: 'object' },
-  { pattern: /nfs|efs|smb|cifs|azurefile|cephfs|gluster|rwx|filestore/, kind: 'net-file' },
-  { pattern: /hdd|sata|spinning|st1|sc1|magnetic|cold|archive|slow|bronze|pd-standard/, kind: 'hdd' },
-  { pattern: /hyperdisk-?throughput/, kind: 'hdd' },
-  { pattern: /local|hostpath/, kind: 'local' },
-  { pattern: /ssd|nvme|premium|fast|io1|io2|gp3|ultra|hyperdisk|balanced|gold|platinum/, kind: 'ssd' },
-]
-
-/** Many platforms use these names, each for other storage. */
-const platformDependentNames = ['standard', 'default']
-
-/**
- * Maps a class on hard disks to an SSD class of the same cloud. `standard` is taken to mean GKE, which is the
- * only cloud that creates a class with this name itself.
- */
-const ssdClassByHardDiskClass: ReadonlyMap<string, string> = new Map([
-  ['st1', 'gp3'],
-  ['sc1', 'gp3'],
-  ['standard', 'premium-rwo'],
-  ['pd-standard', 'premium-rwo'],
-  ['standard-hdd', 'managed-csi-premium'],
-  ['standard-csi', 'ssd-csi'],
-  ['alicloud-disk-efficiency', 'alicloud-disk-essd'],
-])
-
-/** Returns the kind of storage behind a class, or null if its name and the platform do not reveal it. */
 export function classifyStorageClass(
-  className: string,
+  { name, provisioner, disk = null }: KnownClass,
   platform: Platform | null,
-): StorageClassification | null {
-  const entry = findKnownClass(className, platform)
-  if (entry) return { kind: entry.kind, confidence: entry.confidence }
-  const hint = nameHints.find(({ pattern }) => pattern.test(className.toLowerCase()))
-  return hint ? { kind: hint.kind, confidence: 'low' } : null
+): StorageVerdict {
+  const provides = provisioner ? findStorageDriver(provisioner)?.provides : undefined
+  const verdict = weighEvidence(provides, disk, classifyName(name, platform))
+  const { kind = null, confidence = null } = verdict ?? {}
+  const isLocal = provides === 'local' || kind === 'local'
+  const hasBlockDriver = provides === 'net-block' || provides === 'cloud-disk'
+  const hasReliableName = provides !== 'mixed' && kind !== null && confidence !== 'low'
+  const isKnownBlock =
+    !isLocal && !isFileOrObject(kind) && (hasBlockDriver || disk !== null || hasReliableName)
+  return { kind, confidence, isLocal, isKnownBlock }
 }
 
-/**
- * Returns an SSD class of the cloud that has this hard disk class, or undefined if the name does not reveal
- * the cloud.
- */
-export const findSsdAlternative = (hardDiskClass: string): string | undefined =>
-  ssdClassByHardDiskClass.get(hardDiskClass)
-
-function findKnownClass(className: string, platform: Platform | null): KnownClasses | undefined {
-  const entries = knownClasses.filter(({ names }) => names.some((pattern) => matchesName(pattern, className)))
-  const platformEntry = entries.find(({ platforms }) => platform !== null && platforms.includes(platform))
-  if (platformEntry) return platformEntry
-  const anyPlatformEntry = entries.find(({ platforms }) => platforms.length === 0)
-  if (anyPlatformEntry) return anyPlatformEntry
-  // Only other platforms know the name. It counts if it means the same on all of them.
-  if (platformDependentNames.includes(className)) return undefined
-  const [firstEntry] = entries
-  const doEntriesAgree = entries.every(({ kind }) => kind === firstEntry?.kind)
-  return doEntriesAgree ? firstEntry : undefined
+/** Returns the kind for a list of classes. A mere word in a name may warn, but never recommends. */
+export function findKindToShow(storageClass: KnownClass, platform: Platform | null): StorageKind | null {
+  const { kind, confidence } = classifyStorageClass(storageClass, platform)
+  return confidence !== 'low' || unsuitableStorageKinds.includes(kind) ? kind : null
 }
 
-function matchesName(pattern: string, className: string): boolean {
-  return pattern.endsWith('*') ? className.startsWith(pattern.slice(0, -1)) : pattern === className
+/** A file or object driver beats any medium, and a stated medium beats the name. */
+function weighEvidence(
+  provides: StorageDriver['provides'] | undefined,
+  statedKind: StorageKind | null,
+  byName: NameVerdict | null,
+): NameVerdict | null {
+  if (isFileOrObject(provides)) return { kind: provides, confidence: 'high' }
+  const isLocal = provides === 'local' || statedKind === 'local'
+  if (isLocal && statedKind === 'ssd') return { kind: 'local', confidence: 'high' }
+  // These two kinds say where a volume is, and nothing about its medium.
+  if (statedKind && statedKind !== 'local' && statedKind !== 'net-block')
+    return { kind: statedKind, confidence: 'high' }
+  if (byName && unsuitableStorageKinds.includes(byName.kind)) return byName
+  if (isLocal) return { kind: 'local', confidence: 'high' }
+  if (byName) return byName
+  return provides === 'net-block' || statedKind ? { kind: 'net-block', confidence: 'high' } : null
+}
+
+// Parameters are matched as `key=value` in lower case. Sources: the sample classes of the `mixed` drivers.
+const fileParameterPattern =
+  /(?:type|protocol|backend)=[^=]{0,40}(?:nfs|smb|cifs|\b(?:nas|v?fs|dtree|cvs)\b|files?$|netapp-volumes$)|^nfsresources=true|^nas(?:name|server)=./
+const blockParameterPattern =
+  /(?:type|protocol|backend)=[^=]{0,40}(?:iscsi|nvme|block|\b(?:san|fc|lun)\b|nutanixvolumes)|^block_type=/
+const diskTypeKeyPattern = /(?:^|[/-])(?:type|skuname|storageaccounttype|disktype)$/
+/** The parameters whose values choose the disks. Others, such as a Secret, may mention any medium. */
+const mediumKeyPattern =
+  /type|sku|pool|selector|media|tier|class|policy|path|store|storage$|group|^vg|dataset|config$/
+const unrelatedKeyPattern = /cache|journal|metadata|resourcegroup|santype|transport/
+
+/** Returns the kind of storage that the whole definition of a class states, or null. */
+export function readStatedKind(provisioner: string, parameters: JsonObject): StorageKind | null {
+  const pairs = Object.keys(parameters).map((key) => ({
+    key: key.toLowerCase(),
+    value: read.scalarAsString(parameters, [key]).toLowerCase(),
+  }))
+  const hasParameter = (pattern: RegExp): boolean =>
+    pairs.some(({ key, value }) => pattern.test(`${key}=${value}`))
+  // Huawei Cloud has one provisioner for all its drivers.
+  const driver = findStorageDriver(
+    pairs.find(({ key }) => key.endsWith('/csi-driver-name'))?.value ?? provisioner,
+  )
+  const provides = driver?.provides
+  if (isFileOrObject(provides)) return provides
+  if (provides !== 'local' && provides !== 'cloud-disk' && hasParameter(fileParameterPattern))
+    return 'net-file'
+
+  if (!driver && hasParameter(/^bucket(?:name)?=./)) return 'object'
+  if (!driver && hasParameter(/^(?:share|export(?:path)?|nfs\w*|archiveondelete)=./)) return 'net-file'
+
+  const medium = findMedium(driver, pairs)
+  if (medium === 'hdd') return medium
+  if (provides === 'mixed') return hasParameter(blockParameterPattern) ? (medium ?? 'net-block') : null
+  return medium ?? (provides === 'local' ? provides : null)
+}
+
+/** Other clouds have adopted the disk types of AWS. */
+const commonDiskTypes: NonNullable<StorageDriver['diskTypes']> = [
+  [/^(?:st1|sc1)$/, 'hdd'],
+  [/^gp2$/, 'ssd-burst'],
+  [/^(?:gp3|io1|io2)$/, 'ssd'],
+]
+
+function findMedium(
+  driver: StorageDriver | null,
+  parameters: readonly { readonly key: string; readonly value: string }[],
+): StorageKind | null {
+  const typeParameter =
+    parameters.find(({ key }) => key === 'type') ?? parameters.find(({ key }) => diskTypeKeyPattern.test(key))
+  if (!typeParameter && driver?.defaultMedium) return driver.defaultMedium
+  const [, mediumOfType] =
+    [...(driver?.diskTypes ?? []), ...commonDiskTypes].find(([pattern]) =>
+      pattern.test(typeParameter?.value ?? ''),
+    ) ?? []
+  if (mediumOfType) return mediumOfType
+  const words = parameters
+    .filter(({ key }) => mediumKeyPattern.test(key) && !unrelatedKeyPattern.test(key))
+    .map(({ value }) => value)
+    .join(' ')
+  // `storage_opt` is Vultr's name for hard disks, and SolidFire arrays have only SSDs.
+  if (/hdd|spinning|magnetic|storage_opt/.test(words)) return 'hdd'
+  if (/ssd|nvme|solidfire/.test(words)) return 'ssd'
+  return /sata|\b(?:nl)?sas\b/.test(words) ? 'hdd' : null
 }

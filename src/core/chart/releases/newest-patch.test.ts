@@ -77,7 +77,7 @@ test('the built-in chart stands in for a package that cannot be loaded, and keep
 
 test('a chart is called reconstructed until it has been compared with its package', async () => {
   const catalog = await loadCatalog('0.37')
-  expect(catalog && describeChartDoubt(catalog)).toContain('reconstructed')
+  expect(catalog && describeChartDoubt(catalog)).toContain('not compared')
   listReleases({ '0.37.7': {} })
   expect(catalog && describeChartDoubt(catalog)).toBeNull()
 })

@@ -100,7 +100,7 @@ function needsRender({ overrides, release, cluster, host }: Config): boolean {
   if (cluster.previous || cluster.tool === 'flux' || host) return true
   if (ofObjects.has(JSON.stringify(overrides))) return true
   return (
-    /:null|"dataVolume"|\{\{ fail /.test(JSON.stringify(overrides)) ||
+    /:null|"dataVolume"|"exportKubeConfig".*"namespace"|\{\{ fail /.test(JSON.stringify(overrides)) ||
     (release.name + release.namespace).length >= 57
   )
 }

@@ -135,6 +135,8 @@ import { corednsPodRules } from './dns/coredns-pods.ts'
 import { auditPolicyRule } from './distro/audit-policy.ts'
 import { fluxKeyTwiceRule } from './manifests/flux-key-twice.ts'
 import { customCommandRule } from './distro/custom-command.ts'
+import { exportedTokenRules } from './access/exported-token.ts'
+import { nonRootRule } from './pods/non-root.ts'
 
 /**
  * Lists all built-in rules. A rule is one check of a vCluster configuration. The order does not matter,
@@ -186,6 +188,7 @@ export const rules: readonly Rule[] = [
   ...existingObjectRules,
   exportSecretNameRule,
   ...exportedKubeconfigRules,
+  ...exportedTokenRules,
   ...ingressAndRouteRules,
   ...externalDatabaseRules,
   ...externalEtcdRules,
@@ -265,6 +268,7 @@ export const rules: readonly Rule[] = [
   secretPlaceholderRule,
   ...runningClusterRules,
   ...securityContextRules,
+  nonRootRule,
   ...serviceRules,
   ...sharedHostRules,
   ...syncSideEffectRules,

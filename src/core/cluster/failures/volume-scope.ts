@@ -2,7 +2,7 @@ import { findDataLocation } from '../topology/data-location.ts'
 import type { Workload } from '../topology/workloads.ts'
 import type { Config } from '../../config.ts'
 import { getPlatformFacts } from '../../chart/facts/platform.ts'
-import { classifyStorageClass, type StorageKind } from '../../chart/facts/storage-classes.ts'
+import { classifyStorageClass, type StorageKind, isFileOrObject } from '../../chart/facts/storage-classes.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { findHostStorageClass, isZoneRedundant } from '../needs/fitting-class.ts'
 import { read } from '../../text/values/tree.ts'
@@ -58,7 +58,10 @@ function findClaimTemplateScope(claimTemplate: Json, hostKnowledge: HostKnowledg
   const hostClass = findHostStorageClass(requestedClassName, hostKnowledge.host)
   const className = hostClass?.name ?? (requestedClassName || getPlatformFacts(platform).defaultStorageClass)
   if (!className) return unknownStorageScope
-  const storageKind = classifyStorageClass(className, platform)?.kind
+  const { kind, isLocal } = classifyStorageClass(hostClass ?? { name: className }, platform)
+  if (isLocal) return 'node'
+  // Neither a block driver nor a medium says how far a volume reaches. Only a well-known name does.
+  const storageKind = isFileOrObject(kind) ? kind : classifyStorageClass({ name: className }, platform).kind
   return storageKind ? scopesByStorageKind[storageKind] : unknownStorageScope
 }
 

@@ -3,7 +3,7 @@ import { read } from '../../text/values/tree.ts'
 import type { ParsedObjectKind, ParsedHostObject } from './parsed-objects.ts'
 import type { ResourceAmounts, LimitRangeItem } from './host-facts.ts'
 import { isHostKind } from './kinds.ts'
-import { classifyStorageClassDisk, findAzureSku } from './storage-class-disk.ts'
+import { readStatedKind } from '../../chart/facts/storage-classes.ts'
 
 // Reduces a Kubernetes object, as `kubectl get -o json` prints it, to the fields that matter for the facts
 // about the host cluster.
@@ -94,9 +94,15 @@ function readStorageClassFields(storageClass: JsonObject): KindFields<'StorageCl
     provisioner,
     binding: readField(storageClass, ['volumeBindingMode']),
     expands: readField(storageClass, ['allowVolumeExpansion']) === 'true',
-    disk: classifyStorageClassDisk(provisioner ?? '', parameters),
+    disk: readStatedKind(provisioner ?? '', parameters),
     diskType: readField(parameters, ['type']) ?? findAzureSku(parameters),
   }
+}
+
+/** Returns a disk type such as `Premium_ZRS`. Azure's driver ignores the case of parameter names. */
+function findAzureSku(parameters: JsonObject): string | null {
+  const key = Object.keys(parameters).find((name) => /^(?:skuName|storageAccountType)$/i.test(name))
+  return key === undefined ? null : readField(parameters, [key])
 }
 
 function readQuotaFields(quota: JsonObject): KindFields<'ResourceQuota'> {

@@ -1,6 +1,11 @@
 import { t } from '../../../i18n/index.ts'
 import type { Platform } from '../../chart/facts/platform.ts'
-import { buildShellCommand, formatCommandText, type ShellOption } from '../../text/shell/command.ts'
+import {
+  buildShellCommand,
+  formatCommandText,
+  type ShellOption,
+  type PrintedCommand,
+} from '../../text/shell/command.ts'
 import {
   joinCommandLines,
   buildExitTrap,
@@ -13,6 +18,10 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { type HostCheck, buildKubectlGetCheck } from './check.ts'
 import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
 import { buildExecCommandForImage } from '../../chart/facts/image-programs.ts'
+import type { JsonObject } from '../../text/json.ts'
+import type { Release } from '../../config.ts'
+import { findMirroredBusybox } from '../topology/images/images.ts'
+import { listPullSecretNames } from './pull-secrets.ts'
 
 // Network policies only work if the network plugin of the host cluster enforces them. This file builds the
 // check for that, the commands that turn enforcement on in each cloud, and a test that proves it.
@@ -141,14 +150,15 @@ const toContainerCommand = (script: string) => buildExecCommandForImage('busybox
  * pods belong to Deployments, because EKS applies no policy to a pod without an owner. The client prints the
  * verdict itself, so that a failure of kubectl cannot pass for a blocked connection.
  */
-function buildTestCommands(): string {
+function buildTestCommands(values: JsonObject, release: Release): string {
+  const mirroredImage = findMirroredBusybox(values)
   const testNamespace = 'network-policy-test'
   const namespaceOption: ShellOption = ['--namespace', testNamespace]
   const buildDeployCommand = (app: string, script: string) =>
     buildShellCommand(
       'kubectl create deployment',
       app,
-      ['--image', 'busybox:stable'],
+      ['--image', mirroredImage ?? 'busybox:stable'],
       namespaceOption,
       toContainerCommand(script),
     )
@@ -159,6 +169,7 @@ function buildTestCommands(): string {
     // If the namespace exists already, this stops the script before the exit trap could delete it.
     buildShellCommand('kubectl create namespace', testNamespace),
     buildExitTrap(buildShellCommand('kubectl delete', `namespace/${testNamespace}`)),
+    ...(mirroredImage ? buildCopyLoginCommands(values, release, namespaceOption) : []),
     buildDeployCommand('server', 'httpd -f -p 8080 -h /etc'),
     buildDeployCommand('client', 'sleep 3600'),
     buildShellCommand('kubectl expose', 'deployment/server', ['--port', '8080'], namespaceOption),
@@ -172,8 +183,40 @@ function buildTestCommands(): string {
   ).text
 }
 
+/** Gives the pods of another namespace the pull secrets of the release. */
+function buildCopyLoginCommands(
+  values: JsonObject,
+  release: Release,
+  target: ShellOption,
+): readonly PrintedCommand[] {
+  const names = listPullSecretNames(values)
+  if (names.length === 0) return []
+  const patch = JSON.stringify({ imagePullSecrets: names.map((name) => ({ name })) })
+  return [
+    ...names.map((name) =>
+      pipeCommands(
+        buildShellCommand(
+          'kubectl get',
+          `secret/${name}`,
+          ['--output', 'go-template={{index .data ".dockerconfigjson" | base64decode}}'],
+          ['--namespace', release.namespace],
+        ),
+        buildShellCommand(
+          'kubectl create secret generic',
+          name,
+          ['--type', 'kubernetes.io/dockerconfigjson'],
+          ['--from-file', '.dockerconfigjson=/dev/stdin'],
+          target,
+        ),
+      ),
+    ),
+    // Kubernetes creates this account shortly after the namespace.
+    buildRetryLoop(buildShellCommand('kubectl patch', 'serviceaccount/default', ['--patch', patch], target)),
+  ]
+}
+
 /** Proves that the host cluster enforces network policies, in a namespace that it deletes again. */
-export const listNetworkPolicyTestSteps: ListFromValues<PostInstallStep> = (values) => {
+export const listNetworkPolicyTestSteps: ListFromValues<PostInstallStep> = (values, { release }) => {
   const usesPolicies = ['policies.networkPolicy', 'sync.toHost.networkPolicies'].some((section) =>
     read.isTrue(values, splitDottedPath(`${section}.enabled`)),
   )
@@ -184,7 +227,7 @@ export const listNetworkPolicyTestSteps: ListFromValues<PostInstallStep> = (valu
       id: 'enforcement',
       title: t`Test that network policies are enforced`,
       note: t`This runs two busybox pods in a temporary namespace, and must print BLOCKED. OPEN means that the host cluster ignores network policies, so tenants are not isolated.`,
-      commands: [buildTestCommands()],
+      commands: [buildTestCommands(values, release)],
       runsInVirtualCluster: false,
     },
   ]

@@ -5,6 +5,7 @@ import {
   isZoneRedundant,
   chooseStartingPointStorageClass,
   findIncompatibleMachines,
+  recommendStorageClass,
 } from './fitting-class.ts'
 
 const classOf = (name: string, diskType: string): HostStorageClass => ({
@@ -60,4 +61,30 @@ test.each<[string, number, HostFacts | null, boolean]>([
   expect(isZoneRedundant(name, { cluster: { platform: 'aks', kubeVersion: null, zones }, host })).toBe(
     expected,
   )
+})
+
+test('a hard disk is replaced only by known block storage, and a missing class by any but a file share', () => {
+  const provisioners = {
+    hdd: 'a',
+    gold: 'csi.trident.netapp.io',
+    fast: 'nfs.csi.k8s.io',
+    node: 'rancher.io/local-path',
+    pool: 'rbd.csi.ceph.com',
+  }
+  const recommend = (replaced: string, ...names: (keyof typeof provisioners)[]) => {
+    const classes = names.map((name) => ({
+      name,
+      provisioner: provisioners[name],
+      disk: null,
+      isDefault: false,
+    }))
+    return recommendStorageClass(
+      { cluster: { platform: null, kubeVersion: null }, host: hostWith('', ...classes) },
+      replaced,
+    )
+  }
+  expect(recommend('hdd', 'hdd', 'gold', 'fast', 'node')).toBeNull()
+  expect(recommend('hdd', 'hdd', 'gold', 'pool')).toBe('pool')
+  expect(recommend('missing', 'gold', 'pool')).toBe('pool')
+  expect(recommend('missing', 'hdd', 'fast', 'node')).toBe('node')
 })

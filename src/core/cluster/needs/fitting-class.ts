@@ -13,7 +13,7 @@ import {
   findUnmetKubeVersionForClass,
   getPlatformFacts,
 } from '../../chart/facts/platform.ts'
-import { classifyStorageClass, type StorageKind } from '../../chart/facts/storage-classes.ts'
+import { classifyStorageClass, type StorageKind, isFileOrObject } from '../../chart/facts/storage-classes.ts'
 import type { HostFacts, HostStorageClass } from '../host/host-facts.ts'
 
 // Chooses a storage class that works on the user's host cluster: its CSI driver is installed, and the nodes
@@ -69,8 +69,11 @@ export function recommendStorageClass(
   if (!host?.storageClasses) return guessFastClass(knownHost)
   let bestName: string | null = null
   let bestScore = 0
+  const replacedClass = host.storageClasses.find(({ name }) => name === replacedClassName)
+  const workingClass = replacedClass && isStorageClassUsable(replacedClass, host) ? replacedClass : null
   for (const storageClass of host.storageClasses) {
     if (storageClass.name === replacedClassName) continue
+    if (workingClass && !isKnownImprovement(storageClass, workingClass, cluster.platform)) continue
     const score = scoreClass(storageClass, cluster.platform, replacedClassName)
     if (score > bestScore && isStorageClassUsable(storageClass, host)) {
       bestName = storageClass.name
@@ -78,6 +81,16 @@ export function recommendStorageClass(
     }
   }
   return bestName
+}
+
+/** An unknown class may be a file share, and a directory on a node may be on a hard disk too. */
+function isKnownImprovement(
+  candidate: HostStorageClass,
+  current: HostStorageClass,
+  platform: StatedClusterFacts['platform'],
+): boolean {
+  const { isKnownBlock, isLocal } = classifyStorageClass(candidate, platform)
+  return isKnownBlock || (isLocal && isFileOrObject(classifyStorageClass(current, platform).kind))
 }
 
 /** Returns the fast class that the platform usually has in the stated Kubernetes version. */
@@ -101,9 +114,10 @@ function scoreClass(
   replacedClassName: string,
 ): number {
   const { name, isDefault } = storageClass
-  // `disk` is the kind of storage according to the parameters of the class. Without it, we go by the name.
-  const storageKind = storageClass.disk ?? classifyStorageClass(name, platform)?.kind ?? null
-  if (!storageKindsBestFirst.includes(storageKind)) return 0
+  const { kind, isKnownBlock, isLocal } = classifyStorageClass(storageClass, platform)
+  if (!storageKindsBestFirst.includes(kind)) return 0
+  // A name such as `gold` may also stand for a fast file share.
+  const storageKind = isKnownBlock || isLocal ? (kind ?? 'net-block') : null
   const kindRank = storageKindsBestFirst.length - storageKindsBestFirst.indexOf(storageKind)
   let score = scorePoints.perKindRank * kindRank
   // A class with a similar name usually has the same purpose.

@@ -54,11 +54,27 @@ export function listRbacBindingChecks(rendered: RenderedRbac, { namespace }: Rel
 export function needsDisabledClusterRole(
   { effectiveValues, overrides }: { readonly effectiveValues: JsonObject; readonly overrides: JsonObject },
   renderObjects: (overrides: JsonObject) => readonly JsonObject[],
+  namespace: string,
 ): boolean {
   const isDisabled = read.switchAsString(effectiveValues, clusterRoleEnabledPath) === 'false'
   if (!isDisabled) return false
-  const objectsByDefault = renderObjects(unsetAtPath(overrides, clusterRoleEnabledPath))
+  const objectsByDefault = renderObjects(
+    unsetAtPath(omitLocalMappings(overrides, namespace), clusterRoleEnabledPath),
+  )
   return objectsByDefault.some(({ kind }) => kind === 'ClusterRole')
+}
+
+/**
+ * Removes the sync of Secrets or ConfigMaps if all come from the release's namespace. The chart renders a
+ * ClusterRole for them, but the Role is enough. Source: ConfigureNewLocalManager in loft-sh/vcluster 0.36.1.
+ */
+export function omitLocalMappings(overrides: JsonObject, namespace: string): JsonObject {
+  return ['secrets', 'configMaps'].reduce((remaining, kind) => {
+    const path = ['sync', 'fromHost', kind]
+    const sources = Object.keys(read.object(overrides, [...path, 'mappings', 'byName']))
+    const areAllLocal = sources.every((source) => ['', namespace].includes(source.split('/')[0] ?? ''))
+    return sources.length > 0 && areAllLocal ? unsetAtPath(remaining, path) : remaining
+  }, overrides)
 }
 
 /** Whether the user's own manifests in the values contain a binding for the service account. */

@@ -21,13 +21,18 @@ interface Registry {
   readonly sampleImage: string
 }
 
+export function findPrivateRegistry(image: string): string | null {
+  const address = registryPrefixPattern.exec(image)?.groups?.['address']
+  return address === undefined || publicRegistries.includes(address) ? null : address
+}
+
 /** Lists each private registry from which the workloads pull, with the first of its images as a sample. */
 export function findPrivateRegistries(workloads: readonly Workload[]): readonly Registry[] {
   const registriesByAddress = new Map<string, Registry>()
   for (const container of workloads.flatMap(listAllContainers)) {
     const image = read.string(container, ['image'])
-    const address = registryPrefixPattern.exec(image)?.groups?.['address']
-    if (address === undefined || publicRegistries.includes(address)) continue
+    const address = findPrivateRegistry(image)
+    if (address === null) continue
     if (!registriesByAddress.has(address)) registriesByAddress.set(address, { address, sampleImage: image })
   }
   return [...registriesByAddress.values()]

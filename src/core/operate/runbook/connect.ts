@@ -122,10 +122,13 @@ function buildSaveKubeconfigBlock(context: RunbookContext): RunbookBlock {
     ['--output', 'go-template={{.data.config | base64decode}}'],
     redirectToFile(kubeconfigFile),
   )
+  const account = read.string(context.view.effectiveValues, ['exportKubeConfig', 'serviceAccount', 'name'])
   return runbookBlock.titledCommand(
     t`Save the kubeconfig`,
     buildFailFastSubshell(shellCode`umask 077`, saveCommand),
-    t`You should get a kubeconfig with full access to the virtual cluster. "not found": the control plane is not ready yet.`,
+    account
+      ? t`You should get a kubeconfig with the rights of the service account ${account}. "not found": the control plane is not ready yet, or the account does not exist.`
+      : t`You should get a kubeconfig with full access to the virtual cluster. "not found": the control plane is not ready yet.`,
   )
 }
 

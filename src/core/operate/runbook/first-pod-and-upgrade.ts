@@ -6,6 +6,7 @@ import { buildSecretFileWarning } from './install.ts'
 import { buildApplyAndVerifyBlocks } from './installers.ts'
 import { isEffectiveSettingTrue, type RunbookContext } from './runbook-context.ts'
 import { kubectl, type RunbookSection, runbookBlock } from './write.ts'
+import { findMirroredBusybox } from '../../cluster/topology/images/images.ts'
 
 // Two sections of the runbook: running a first pod, and upgrading the virtual cluster.
 
@@ -21,12 +22,20 @@ const securityContext = {
   seccompProfile: { type: 'RuntimeDefault' },
 }
 
-/** The arguments of `kubectl run` for an nginx pod with that security context. */
-const restrictedNginxArgs = [
-  '--image=nginxinc/nginx-unprivileged',
-  '--override-type=strategic',
-  `--overrides=${JSON.stringify({ spec: { containers: [{ name: podName, securityContext }] } })}`,
-]
+/** Lists the arguments of `kubectl run`: for nginx, or for BusyBox, which a private registry has instead. */
+function listRunArguments({ view, config }: RunbookContext): readonly string[] {
+  const busybox = findMirroredBusybox(view.effectiveValues)
+  // BusyBox runs as root by default. OpenShift assigns a user, and rejects any other.
+  const user = config.cluster.platform === 'openshift' ? {} : { runAsUser: 12345 }
+  const container = busybox
+    ? { name: podName, command: ['sleep', '3600'], securityContext: { ...securityContext, ...user } }
+    : { name: podName, securityContext }
+  return [
+    `--image=${busybox ?? 'nginxinc/nginx-unprivileged'}`,
+    '--override-type=strategic',
+    `--overrides=${JSON.stringify({ spec: { containers: [container] } })}`,
+  ]
+}
 
 /** Explains how to run a pod in the virtual cluster, and where to find it in the host cluster. */
 export function buildFirstPodSection(context: RunbookContext): RunbookSection {
@@ -34,7 +43,7 @@ export function buildFirstPodSection(context: RunbookContext): RunbookSection {
     runbookBlock.titledCommand(
       t`Run a pod`,
       [
-        buildVirtualKubectlCommand(context, 'run', podName, ...restrictedNginxArgs),
+        buildVirtualKubectlCommand(context, 'run', podName, ...listRunArguments(context)),
         buildVirtualKubectlCommand(context, 'get', 'pods'),
       ],
       t`The pod is Running within a minute. Your own manifests and Helm charts work in the same way.`,

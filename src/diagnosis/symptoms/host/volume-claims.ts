@@ -180,7 +180,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      // This repeats the first cause, now for the components of a virtual cluster. It comes last, so that
+      // This repeats the first cause, now for the components of a virtual cluster. It comes late, so that
       // more specific causes are shown first.
       {
         title: 'The volume claim names a storage class that does not exist',
@@ -188,6 +188,21 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         checkCommand: 'kubectl get storageclass',
         outputIfConfirmed: 'The list lacks the class of the message.',
         steps: [{ text: 'Create this class, or use one from the list for a new volume claim.' }],
+      },
+      {
+        title: 'vCluster renamed the class, because it syncs classes to the host cluster',
+        appliesToComponents: ['workload', componentOutsideVcluster],
+        requiredConditions: [settingEquals('sync.toHost.storageClasses.enabled', true)],
+        supportingPatterns: [/storage\.k8s\.io "vcluster-[^"]{1,63}-x-/],
+        supportingPatternStrength: 'very-strong',
+        excludingPatterns: [/storage\.k8s\.io "(?!vcluster-)/],
+        checkCommand: wrapInVclusterConnect('kubectl get storageclass'),
+        outputIfConfirmed: 'The virtual cluster lacks the class that the claim names.',
+        steps: [
+          {
+            text: 'Create the class in the virtual cluster. To use the classes of the host cluster instead, replace sync.toHost.storageClasses with sync.fromHost.storageClasses.',
+          },
+        ],
       },
     ],
   },

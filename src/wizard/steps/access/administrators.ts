@@ -61,7 +61,13 @@ export function buildAdministratorsLens(groupsPrefix: string): Lens {
       const manifests = splitSettingIntoItems(virtualClusterManifestsPath, manifestsText)
       const oldGroup = findAdminGroup(manifests, groupsPrefix)
       const newSubject =
-        typeof typedName === 'string' ? { apiGroup, kind: 'Group', name: groupsPrefix + typedName } : null
+        typeof typedName === 'string'
+          ? {
+              apiGroup,
+              kind: 'Group',
+              name: typedName.startsWith(groupsPrefix) ? typedName : groupsPrefix + typedName,
+            }
+          : null
       const newManifests = oldGroup
         ? replaceGroup(manifests, oldGroup, newSubject)
         : setWizardBinding(manifests, newSubject)

@@ -164,8 +164,7 @@ const kubeconfigSection: FormRow = {
       path: 'exportKubeConfig.additionalSecrets',
       title: 'Additional Secrets',
       help: 'More kubeconfigs, on the host. Each needs its own server.',
-      example:
-        '- name: team-a-kubeconfig\n  namespace: team-a\n  server: https://my-vcluster.vcluster-my-vcluster',
+      example: '- name: team-a-kubeconfig\n  server: https://my-vcluster.vcluster-my-vcluster',
     },
     {
       path: 'exportKubeConfig.secret.name',
@@ -196,7 +195,7 @@ const kubeconfigSection: FormRow = {
     {
       path: `${kubeconfigAccountPath}.name`,
       title: 'Service account for a token',
-      help: 'Its token replaces the client certificate.',
+      help: 'Replaces your own certificate, also in vcluster connect.',
       format: 'dns-subdomain',
     },
     {
@@ -209,8 +208,8 @@ const kubeconfigSection: FormRow = {
     {
       path: `${kubeconfigAccountPath}.clusterRole`,
       title: 'Service account ClusterRole',
-      help: 'What the token may do in the virtual cluster.',
-      example: 'view',
+      help: 'Your own rights. For fewer, use an additional Secret.',
+      example: 'cluster-admin',
       when: hasKubeconfigServiceAccount,
     },
     {

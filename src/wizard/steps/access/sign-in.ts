@@ -153,7 +153,7 @@ const administratorFields: readonly FieldEntry[] = [
     path: virtualClusterManifestsPath,
     lens: buildAdministratorsLens(defaultGroupsPrefix),
     title: 'Group of administrators',
-    help: 'Gets cluster-admin. In RBAC, groups begin with “oidc:”.',
+    help: 'Gets cluster-admin. The prefix “oidc:” is added for you.',
     example: 'platform-team',
     when: hasGroupsWithDefaultPrefix,
   },

@@ -33,7 +33,7 @@ interface PreparedFix {
   readonly remainingPatch: ConfigPatch
 }
 
-/** The answer "One node may fail". It is the smallest answer that has several replicas. */
+/** The answer "Tolerates one failed node". It is the smallest answer that has several replicas. */
 const oneFailureAnswer = 'one'
 
 /**
@@ -113,7 +113,7 @@ function onlyScalesUpControlPlane(
   return getDottedValue(effectiveValues, replicasPath) === 1 && after.controlPlaneReplicas > 1
 }
 
-/** Answers "One node may fail", but keeps higher replica counts, such as 5 etcd members. */
+/** Answers "Tolerates one failed node", but keeps higher replica counts, such as 5 etcd members. */
 function answerOneFailure(config: Config, environment: ActionEnvironment): Config {
   const before = buildFormState(config, environment)
   const answeredConfig = changeAnswer(config, nodeFailuresQuestion, oneFailureAnswer, environment)
@@ -131,13 +131,13 @@ function answerOneFailure(config: Config, environment: ActionEnvironment): Confi
   return updateSetUps(answeredConfig, applyEditsToConfig(after, edits), environment)
 }
 
-/** Switches from SQLite to another store, and answers "One node may fail". */
+/** Switches from SQLite to another store, and answers "Tolerates one failed node". */
 function answerBothQuestions(config: Config, newStore: Store, environment: ActionEnvironment): Config {
   // SQLite with several replicas matches no answer about node failures. So the replicas are first reset to
   // the default of 1.
   const unsetReplicas = buildSetOrUnsetEdit(getReplicasPath('controlPlane'), undefined)
   let newConfig = applyEditsToConfig(buildFormState(config, environment), [unsetReplicas])
-  // The answer "One node may fail" replaces SQLite with deployed etcd by itself. We leave that switch to this
+  // The answer for one failure replaces SQLite with deployed etcd by itself. We leave that switch to this
   // answer, because taking the answer back then restores SQLite too.
   if (newStore !== 'deployed-etcd') {
     newConfig = changeAnswer(newConfig, backingStoreQuestion, newStore, environment)

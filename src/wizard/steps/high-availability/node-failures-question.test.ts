@@ -197,8 +197,8 @@ test('several replicas cannot share an existing volume', () => {
 
 test.each<[Config, string, string]>([
   [plain, 'One replica', 'Stops if a node fails'],
-  [firstVisit(), '3 replicas, etcd × 3', 'One node may fail'],
-  [clicked(firstVisit(), 'failures: two'), '3 replicas, etcd × 5', 'Two nodes may fail'],
+  [firstVisit(), '3 replicas, etcd × 3', 'Tolerates one failed node'],
+  [clicked(firstVisit(), 'failures: two'), '3 replicas, etcd × 5', 'Tolerates two failed nodes'],
   [applyPatch(firstVisit(), { cluster: { nodes: 2 } }), '3 replicas, etcd × 3', '2 of 3 nodes'],
   [typed(firstVisit(), members, 0), '3 replicas, etcd × 0', 'The API is down'],
   [typed(plain, `${podComponentPaths.coredns}.replicas`, 0), 'One replica', 'DNS is down'],

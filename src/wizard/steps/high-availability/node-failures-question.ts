@@ -149,8 +149,12 @@ export function describeAvailability({ config, view }: ConfigWithView): string {
   const missedTolerance = findMissedFailureTolerance(installation)
   if (missedTolerance !== null) return describeMissedFailureTolerance(missedTolerance)
   const { toleratedNodeFailures } = verdict
-  const titlesByFailureCount = [t`Stops if a node fails`, t`One node may fail`, t`Two nodes may fail`]
-  return titlesByFailureCount[toleratedNodeFailures] ?? t`${toleratedNodeFailures} nodes may fail`
+  const titlesByFailureCount = [
+    t`Stops if a node fails`,
+    t`Tolerates one failed node`,
+    t`Tolerates two failed nodes`,
+  ]
+  return titlesByFailureCount[toleratedNodeFailures] ?? t`Tolerates ${toleratedNodeFailures} failed nodes`
 }
 
 /** A verdict counts as an error only if the API or DNS is down although all nodes are running. */

@@ -50,7 +50,7 @@ const set = (path: string, value: string | boolean): ConfigPatch => ({
   edits: [{ op: 'set', path: path.split('.'), value }],
 })
 const dnsOff = set('controlPlane.coredns.enabled', false)
-const green = { picture: 'ok', pending: 0, step: 'One node may fail', stopped: [] }
+const green = { picture: 'ok', pending: 0, step: 'Tolerates one failed node', stopped: [] }
 
 test.each<[string, ConfigPatch, object]>([
   [

@@ -25,7 +25,7 @@ export const zoneSwitch = defineSwitch(
     title: 'Also survive the failure of a zone',
     help: 'Needs nodes in 3 zones. Existing volumes do not move.',
     explainUnavailable: explainZoneObstacle,
-    // This continues a text such as "One node may fail".
+    // This continues a text such as "Tolerates one failed node".
     describeForStepList: ({ config, view }) => (isZoneSwitchOn(config, view) ? t`or a zone` : ''),
   },
   isZoneSwitchOn,

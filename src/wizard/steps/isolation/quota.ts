@@ -34,6 +34,7 @@ export const defaultQuota = {
   'count/pods': 20,
   'count/services': 20,
   'count/endpoints': 40,
+  'count/secrets': 100,
   'count/persistentvolumeclaims': 20,
   'services.loadbalancers': 1,
   'services.nodeports': 0,
@@ -186,6 +187,7 @@ function computeDependentAmounts(quota: JsonObject): ReadonlyMap<QuotaKey, Json 
     ['limits.ephemeral-storage', podGrowth],
     ['count/services', podGrowth],
     ['count/endpoints', podGrowth],
+    ['count/secrets', podGrowth],
   ])
   const amounts = new Map<QuotaKey, Json | undefined>()
   for (const [key, factor] of factorByKey) {

@@ -223,7 +223,9 @@ const nodePoolRow: FormRow = {
   when: syncsWorkloadsToHost,
   note: (config, view) => {
     const syncsRealNodes = syncRealNodesSwitch.isActive(config, view)
-    return syncsRealNodes ? null : t`Without real nodes, a pod can name any other node.`
+    return syncsRealNodes
+      ? null
+      : t`A tenant can leave this pool by setting nodeName. To prevent that, sync real nodes in Workloads.`
   },
   entries: [
     {

@@ -123,7 +123,7 @@ function explainSnapshotObstacle(config: Config, view: DerivedView): string | nu
 
 function buildSnapshotQuestionRow(section: SnapshotSection): FormRow {
   return {
-    title: 'Scheduled snapshots',
+    title: 'Backups by vCluster Platform',
     when: section.appliesToChart,
     entries: [buildSnapshotQuestion(section)],
     // A field for an `enabled` setting names its tier of vCluster Platform automatically. A question does
@@ -141,7 +141,7 @@ function buildSnapshotQuestion(section: SnapshotSection): QuestionEntry {
     questionId,
     // The settings that the answers edit, most important first. The answer `off` removes the whole section.
     paths: [...enabledPaths, typePath, section.path],
-    title: 'Scheduled snapshots',
+    title: 'Backups by vCluster Platform',
     help: 'Does not include the volumes of workloads.',
     // If the user has or had a schedule, the question stays visible despite an obstacle. This lets the user
     // turn the schedule off and on again.

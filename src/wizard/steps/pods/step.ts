@@ -256,7 +256,7 @@ const telemetrySection: FormRow = {
 const runtimeClassField: FieldEntry = {
   path: `${statefulSetPath}.runtimeClassName`,
   title: 'Runtime class',
-  help: 'Must exist on the host, or the pods will not start.',
+  help: 'Only for the control plane. Must exist on the host.',
   example: 'gvisor',
   format: 'dns-subdomain',
   suggestions: suggestHostClasses('runtimeClasses'),
@@ -316,32 +316,25 @@ export const podsAndImageStep: Step = {
   id: 'pods-and-image',
   groups: [
     {
-      title: 'Control-plane image',
-      rows: [{ title: 'Control-plane image', entries: vclusterImageFields }],
-    },
-    {
-      title: 'Other images and registries',
-      isTitleHidden: true,
-      collapsibleSections: [
-        ...kubernetesAndEtcdImageRows,
-        ...kubernetesComponentImageSections,
+      title: 'Private registry',
+      rows: [
         {
-          title: 'Private registry and pull secrets',
+          title: 'Registry for all images',
           entries: [
             {
               path: defaultImageRegistryPath,
               title: 'Registry for all images',
-              help: 'Mirror the images there first, under the same paths.',
+              help: 'Excludes tenants’ images. Mirror under the same paths.',
               example: 'registry.internal.example',
               format: 'image-registry',
             },
-            {
-              path: 'controlPlane.coredns.deployment.image',
-              title: 'CoreDNS image',
-              help: 'If this is empty, vCluster chooses the image.',
-              example: 'coredns/coredns:1.12.1',
-              when: hasDnsPods,
-            },
+          ],
+        },
+      ],
+      collapsibleSections: [
+        {
+          title: 'Registry login (pull secrets)',
+          entries: [
             {
               path: 'controlPlane.advanced.serviceAccount.imagePullSecrets',
               title: 'Image pull secrets',
@@ -353,6 +346,31 @@ export const podsAndImageStep: Step = {
               title: 'Image pull secrets for workloads',
               help: 'In the host namespace. Added only to tenant pods.',
               example: yamlExamples.pullSecrets,
+            },
+          ],
+        },
+      ],
+    },
+    {
+      title: 'Control-plane image',
+      rows: [{ title: 'Control-plane image', entries: vclusterImageFields }],
+    },
+    {
+      title: 'Other images',
+      isTitleHidden: true,
+      collapsibleSections: [
+        ...kubernetesAndEtcdImageRows,
+        ...kubernetesComponentImageSections,
+        {
+          title: 'CoreDNS image',
+          when: hasDnsPods,
+          entries: [
+            {
+              path: 'controlPlane.coredns.deployment.image',
+              title: 'CoreDNS image',
+              help: 'If this is empty, vCluster chooses the image.',
+              example: 'coredns/coredns:1.12.1',
+              when: hasDnsPods,
             },
           ],
         },

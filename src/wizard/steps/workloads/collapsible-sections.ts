@@ -238,7 +238,7 @@ const syncOptionsSection: FormRow = {
     {
       path: `${syncedPodsPath}.priorityClassName`,
       title: 'Priority class for pods',
-      help: 'A host class. With synced classes, for pods without one.',
+      help: 'Must exist on the host. A pod’s own synced class wins.',
       example: 'tenants',
       format: 'dns-subdomain',
     },

@@ -15,6 +15,8 @@ import { workloadCollapsibleSections } from './collapsible-sections.ts'
 import { dockerAndPrivateNodeSections } from './own-nodes.ts'
 import { sleepsWhenIdle } from './sleep.ts'
 import { whenInValuesFile } from '../../form/switch.ts'
+import { virtualClusterManifestsPath, isWizardAdministratorBinding } from '../access/administrators.ts'
+import { splitSettingIntoItems } from '../../set-ups/items.ts'
 
 // The form of the Workloads step: what tenants may use of the host cluster, and what is synced. The file also
 // writes the step's summary for the list of steps.
@@ -119,9 +121,16 @@ const maxShownNames = 2
 const featureParentPaths = ['sync.toHost', 'sync.fromHost', 'integrations']
 
 /** These features have no `enabled` switch. They are in use as soon as the values file has their section. */
-const switchlessFeatureConditions = ['networking.replicateServices', 'experimental.deploy.vcluster'].map(
-  whenInValuesFile,
-)
+const switchlessFeatureConditions = [whenInValuesFile('networking.replicateServices'), hasStartupObjects]
+
+/** The binding of the OIDC administrators is a startup manifest too, but belongs to Access. */
+function hasStartupObjects(_: Config, { minimalOverrides }: DerivedView): boolean {
+  const { manifests, ...others } = asMap(getDottedValue(minimalOverrides, 'experimental.deploy.vcluster'))
+  return (
+    Object.keys(others).length > 0 ||
+    !splitSettingIntoItems(virtualClusterManifestsPath, manifests).every(isWizardAdministratorBinding)
+  )
+}
 
 /** Names the first features that are in use, and counts the rest: `Ingresses, nodes, 2 more`. */
 export function summariseWorkloads(view: DerivedView, config: Config): string {

@@ -1,25 +1,17 @@
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { read, unsetAtPath } from '../../../text/values/tree.ts'
+import { unsetAtPath } from '../../../text/values/tree.ts'
 import type { RuleContext } from '../../engine/rule.ts'
+import {
+  type Grant,
+  listGrants,
+  isClusterWideGrant,
+  isPermissionGranted,
+  readRbacRuleList,
+} from '../../../cluster/needs/rbac-grants.ts'
+import { omitLocalMappings } from '../../../cluster/needs/permissions.ts'
 
 // Finds the permissions that the control plane lacks in the host cluster. It renders the chart with its
 // default Role or ClusterRole, and compares the result with what the user's values grant.
-
-/** One entry of `rules` in a Role or ClusterRole, together with the namespace in which it applies. */
-interface Grant {
-  readonly rbacRule: JsonObject
-  /** The namespace of a Role. It is null for a ClusterRole, which applies everywhere. */
-  readonly namespace: string | null
-}
-
-/** One action, such as creating Secrets in the namespace `argocd`. */
-interface Permission {
-  /** It is null if the action must be allowed in the whole cluster. */
-  readonly namespace: string | null
-  readonly apiGroup: string
-  readonly resource: string
-  readonly verb: string
-}
 
 /**
  * Lists the RBAC rules that the chart would create by default but that these overrides do not grant, one for
@@ -33,9 +25,12 @@ export function findMissingRbacRules(
   const userGrants = renderRbacGrants(context, overrides)
   // With no overrides, the chart grants cluster-wide permissions only for volume snapshots. Nothing else
   // needs them, so they are never reported as missing.
-  const optionalGrants = renderRbacGrants(context, {}).filter(isClusterWide)
+  const optionalGrants = renderRbacGrants(context, {}).filter(isClusterWideGrant)
   const presentOrOptionalGrants = [...userGrants, ...optionalGrants]
-  const neededGrants = renderRbacGrants(context, restoreDefaultRole(overrides, rolePath))
+  const neededGrants = renderRbacGrants(
+    context,
+    restoreDefaultRole(omitLocalMappings(overrides, context.release.namespace), rolePath),
+  )
   return neededGrants.flatMap((neededGrant) => listUngrantedRules(neededGrant, presentOrOptionalGrants))
 }
 
@@ -71,42 +66,5 @@ export function renderRbacGrants(
   { renderObjectsForOverrides }: RuleContext,
   overrides: JsonObject,
 ): readonly Grant[] {
-  const grants: Grant[] = []
-  for (const object of renderObjectsForOverrides?.(overrides) ?? []) {
-    const kind = read.string(object, ['kind'])
-    if (kind !== 'Role' && kind !== 'ClusterRole') continue
-    const namespace = kind === 'Role' ? read.string(object, ['metadata', 'namespace']) : null
-    for (const rbacRule of read.objectList(object, ['rules'])) grants.push({ rbacRule, namespace })
-  }
-  return grants
-}
-
-/**
- * Checks whether any grant allows an action. Grants that are limited to certain object names count as well.
- */
-export function isPermissionGranted(grants: readonly Grant[], permission: Permission): boolean {
-  return grants.some((grant) => {
-    const appliesInNamespace = isClusterWide(grant) || grant.namespace === permission.namespace
-    return (
-      appliesInNamespace &&
-      hasValueOrWildcard(readRbacRuleList(grant.rbacRule, 'apiGroups'), permission.apiGroup) &&
-      hasValueOrWildcard(readRbacRuleList(grant.rbacRule, 'resources'), permission.resource) &&
-      hasValueOrWildcard(readRbacRuleList(grant.rbacRule, 'verbs'), permission.verb)
-    )
-  })
-}
-
-function isClusterWide(grant: Grant): boolean {
-  return grant.namespace === null
-}
-
-function hasValueOrWildcard(items: readonly string[], value: string): boolean {
-  return items.includes('*') || items.includes(value)
-}
-
-export function readRbacRuleList(
-  rbacRule: JsonObject,
-  key: 'apiGroups' | 'resources' | 'verbs',
-): readonly string[] {
-  return read.list(rbacRule, [key]).filter((item) => typeof item === 'string')
+  return listGrants(renderObjectsForOverrides?.(overrides) ?? [])
 }

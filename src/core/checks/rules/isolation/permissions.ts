@@ -1,15 +1,18 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { formatPath, getAtPath, splitDottedPath, read, unsetAtPath } from '../../../text/values/tree.ts'
+import { formatPath, splitDottedPath, read, unsetAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
-import { buildAddHostManifestEdit, editValue, fix } from '../../engine/fixes.ts'
+import { buildAddHostManifestEdit, editValue, fix, buildManifestReplacementEdit } from '../../engine/fixes.ts'
+import { findMissingRbacRules } from './missing-permissions.ts'
+import { readRbacRuleList } from '../../../cluster/needs/rbac-grants.ts'
 import {
-  findMissingRbacRules,
-  isPermissionGranted,
-  readRbacRuleList,
-  renderRbacGrants,
-} from './missing-permissions.ts'
+  listMissingExportRoles,
+  type MissingExportRole,
+  formatExportRole,
+} from '../../../cluster/needs/kubeconfig-export.ts'
+import type { Edit } from '../../../config.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 
 // These rules check that the control plane has the permissions (RBAC) that it needs in the host cluster.
 
@@ -32,7 +35,6 @@ const featureSections = [
   'controlPlane.distro.k8s',
 ]
 const serviceAccountNamePath = splitDottedPath('controlPlane.advanced.serviceAccount.name')
-const coreApiGroup = ''
 const maxListedResources = 5
 
 const clusterRoleTemplateSource = 'loft-sh/vcluster chart/templates/clusterrole.yaml@v0.36.1'
@@ -84,10 +86,9 @@ export const permissionRules: readonly Rule[] = [
   },
   {
     id: 'export-secret-access',
-    // The user may have created a Role in the other namespace by other means, which we cannot see.
-    severity: 'info',
-    title: 'No permission to write the kubeconfig Secret',
-    why: 'The Role of the chart covers only the namespace of the release. The control plane needs a Role in each other namespace to which it exports a kubeconfig.',
+    severity: 'warning',
+    title: 'A kubeconfig in another namespace needs a Role there',
+    why: 'The control plane watches that namespace for all kinds that it syncs, and the Role of the chart does not cover it. Permission to write Secrets is not enough.',
     docs: ['loft-sh/vcluster-docs manage/accessing-vcluster.mdx'],
     check: checkKubeconfigSecretAccess,
     examples: {
@@ -116,7 +117,7 @@ export const permissionRules: readonly Rule[] = [
             exportKubeConfig: { secret: { name: 'team-a', namespace: 'argocd' } },
             rbac: {
               clusterRole: {
-                extraRules: [{ apiGroups: [''], resources: ['secrets'], verbs: ['create', 'get', 'update'] }],
+                extraRules: allPermissions,
               },
             },
           },
@@ -198,71 +199,43 @@ function formatResourceNames(rbacRules: readonly JsonObject[]): string {
   return t`${names.slice(0, maxListedResources).join(', ')} and more`
 }
 
-/**
- * Reports each kubeconfig that is exported to a namespace in which the control plane may not create Secrets.
- */
-function checkKubeconfigSecretAccess(context: RuleContext): readonly RawFinding[] {
-  const { values, release } = context
-  const otherNamespacePaths = listSecretNamespacePaths(values).filter((path) => {
-    const namespace = read.string(values, path)
-    return namespace !== '' && namespace !== release.namespace
-  })
-  // Only the rendered objects show the permissions, so the rule is skipped if the chart cannot be rendered.
-  if (otherNamespacePaths.length === 0 || !context.renderObjectsForOverrides) return []
-
-  const grants = renderRbacGrants(context, context.overrides)
-  const findings: RawFinding[] = []
-  for (const path of otherNamespacePaths) {
-    const namespace = read.string(values, path)
-    const createSecrets = { namespace, apiGroup: coreApiGroup, resource: 'secrets', verb: 'create' }
-    if (isPermissionGranted(grants, createSecrets)) continue
-    const addRoleEdit = buildAddHostManifestEdit(values, buildSecretRoleManifest(values, namespace))
-    findings.push({
-      paths: [path],
-      message: t`The control plane may not write Secrets in the namespace ${namespace}: grant it with a Role there.`,
-      fix: fix.toConfirm(t`Create a Role in ${namespace}`, addRoleEdit),
-    })
-  }
-  return findings
+function checkKubeconfigSecretAccess({
+  values,
+  release,
+  renderedChart,
+  isInWebPage,
+  confirmedRequirementIds,
+}: RuleContext): readonly RawFinding[] {
+  return listMissingExportRoles(values, release, renderedChart?.manifests ?? [])
+    .filter(({ check }) => !confirmedRequirementIds?.includes(check.id))
+    .map((missingRole) => ({
+      paths: [missingRole.path],
+      // The remedy may exist already, and only the page lets the user say so.
+      ...(isInWebPage && { stops: 'api' as const }),
+      message: t`The control plane will not become ready without a Role in ${missingRole.namespace}. That Role also lets it read and change all Secrets there.`,
+      fix: fix.toConfirm(
+        t`Create a Role in ${missingRole.namespace}`,
+        buildExportRoleEdit(values, missingRole),
+      ),
+    }))
 }
 
-/** Lists the paths of the namespace settings of all exported kubeconfig Secrets. */
-function listSecretNamespacePaths(values: JsonObject): readonly Path[] {
-  const additionalSecretsPath = splitDottedPath('exportKubeConfig.additionalSecrets')
-  const namespacePaths = [splitDottedPath('exportKubeConfig.secret.namespace')]
-  for (const index of read.list(values, additionalSecretsPath).keys()) {
-    namespacePaths.push([...additionalSecretsPath, String(index), 'namespace'])
-  }
-  return namespacePaths.filter((path) => typeof getAtPath(values, path) === 'string')
-}
-
-function buildSecretRoleManifest(values: JsonObject, namespace: string): string {
+function buildExportRoleEdit(values: JsonObject, missingRole: MissingExportRole): Edit {
   const customAccountName = read.string(values, serviceAccountNamePath)
-  const accountName = customAccountName === '' ? 'vc-{{ .Release.Name }}' : JSON.stringify(customAccountName)
-  return `apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata:
-  name: vc-{{ .Release.Name }}-kubeconfig
-  namespace: ${namespace}
-rules:
-  - apiGroups: [""]
-    resources: ["secrets"]
-    verbs: ["create", "delete", "get", "list", "patch", "update", "watch"]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  name: vc-{{ .Release.Name }}-kubeconfig
-  namespace: ${namespace}
-subjects:
-  - kind: ServiceAccount
-    name: ${accountName}
-    namespace: {{ .Release.Namespace }}
-roleRef:
-  kind: Role
-  name: vc-{{ .Release.Name }}-kubeconfig
-  apiGroup: rbac.authorization.k8s.io
-`
+  const { role, binding } = formatExportRole(missingRole, {
+    name: 'vc-{{ .Release.Name }}-kubeconfig',
+    account: customAccountName === '' ? 'vc-{{ .Release.Name }}' : JSON.stringify(customAccountName),
+    accountNamespace: '{{ .Release.Namespace }}',
+  })
+  // This fix may have added the Role before, for fewer kinds.
+  const head = role.slice(0, role.indexOf('\nrules:') + 1)
+  const oldRole = read
+    .string(values, valuePaths.hostManifestsTemplate)
+    .split(/^---$/m)
+    .find((text) => text.includes(head))
+  return oldRole === undefined
+    ? buildAddHostManifestEdit(values, `${role}---\n${binding}`)
+    : buildManifestReplacementEdit(values, oldRole, role)
 }
 
 function rbacExample(rbac: JsonObject, otherOverrides: JsonObject = {}): RuleExample {

@@ -117,7 +117,7 @@ storageclass-hdd:
   - [{deployed: true, etcdClaim.storageClass: standard, platform: gke}, {at: etcdClaim.storageClass, says: ^(?!.*control plane).* uses hard disks.* Use dynamic-rwo}]
   - [{embedded: true, claim.storageClass: st1}, {fixes: [{claim.storageClass: gp3}]}]
   - [{embedded: true, claim.storageClass: st1, platform: other}, {fixes: [{claim.storageClass: gp3}]}]
-  - [{claim.storageClass: my-hdd}, {says: for the control plane Judging, fixes: [{claim: ~}]}]
+  - [{claim.storageClass: my-hdd}, {says: for the control plane Judging.* Ask for a class, fixes: []}]
   - [{claim.storageClass: my-hdd, <<: *production, platform: eks}, {says: Use gp3}]
   - [{deployed: true, members: 3, etcdClaim.storageClass: standard}, {says: Judging}]
   - [{deployed: true, members: 3, etcdClaim.storageClass: standard, platform: other}]

@@ -7,7 +7,8 @@ import { splitManifestTexts, updateManifests } from '../../../text/values/manife
 import { read } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RawFinding, RuleContext } from '../../engine/rule.ts'
-import { isPermissionGranted, renderRbacGrants } from '../isolation/missing-permissions.ts'
+import { renderRbacGrants } from '../isolation/missing-permissions.ts'
+import { isPermissionGranted } from '../../../cluster/needs/rbac-grants.ts'
 
 // The checks of the rule `backup-job-broken` that ask whether the job can get a snapshot of the store.
 

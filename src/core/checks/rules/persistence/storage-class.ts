@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { type StorageClassSetting, listStorageClassSettings } from '../../../cluster/topology/volumes.ts'
 import type { StatedClusterFacts } from '../../../config.ts'
 import { getPlatformFacts } from '../../../chart/facts/platform.ts'
-import { findSsdAlternative, type StorageKind } from '../../../chart/facts/storage-classes.ts'
+import { findSsdAlternative, type StorageKind } from '../../../chart/facts/storage-class-names.ts'
 import { ruleExample } from '../../engine/example.ts'
 import {
   formatBetterHostClassAdvice,
@@ -268,13 +268,12 @@ function reportHardDisk(context: RuleContext, effectiveClass: EffectiveClass): R
   const { classSetting, isSure } = effectiveClass
   const { className } = classSetting
   const owner = formatClaimOwner(classSetting)
-  // This is a sentence such as " Use fast.", or empty if no better class of the host cluster is known.
-  const advice = isSure ? formatBetterHostClassAdvice(context, className) : ''
+  const fixField = buildHardDiskFixField(context, classSetting)
   const verdict = isSure
     ? t`${className} uses hard disks, which are too slow for ${owner}: API requests time out.`
     : t`Judging by its name, ${className} may use hard disks, which are too slow for ${owner}.`
-  const message = verdict + advice
-  const finding = { paths: [classSetting.path], message, ...buildHardDiskFixField(context, classSetting) }
+  const message = verdict + formatAdvice(context, effectiveClass, fixField)
+  const finding = { paths: [classSetting.path], message, ...fixField }
   return holdsEtcdData(context, classSetting)
     ? finding
     : { ...finding, title: t`HDD storage for the control plane` }
@@ -285,8 +284,6 @@ function reportHardDisk(context: RuleContext, effectiveClass: EffectiveClass): R
  * from the first of these sources that applies:
  * 1. The classes of the host cluster, or those of a specific platform.
  * 2. The name of the current class, which may belong to a cloud whose SSD class we know.
- * 3. For the platform "other", our general recommendation, which is only a guess.
- * 4. If no platform is stated, the default class.
  */
 function buildHardDiskFixField(
   context: RuleContext,
@@ -298,24 +295,33 @@ function buildHardDiskFixField(
   if (areAvailableClassesKnown) return buildBetterClassFixField(classSetting, context)
 
   const ssdClassName = findSsdAlternative(classSetting.className)
-  if (ssdClassName !== undefined) {
-    return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(classSetting.path, ssdClassName)) }
-  }
+  if (ssdClassName === undefined) return {}
+  return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(classSetting.path, ssdClassName)) }
+}
 
-  if (platform === 'other') return buildBetterClassFixField(classSetting, context)
-
-  return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(classSetting.path)) }
+/** Returns a sentence to append: the better class of the host cluster, or what to ask for if we know none. */
+function formatAdvice(
+  context: RuleContext,
+  { classSetting, isSure }: EffectiveClass,
+  fixField: Pick<RawFinding, 'fix'>,
+): string {
+  if (!fixField.fix) return ` ${t`Ask for a class with block storage on SSDs.`}`
+  return isSure ? formatBetterHostClassAdvice(context, classSetting.className) : ''
 }
 
 function reportFileStorage(context: RuleContext, effectiveClass: EffectiveClass): RawFinding {
   const { classSetting, isSure } = effectiveClass
   const { className } = classSetting
   const owner = formatClaimOwner(classSetting)
-  const message = isSure
-    ? t`${className} is not block storage, which ${owner} needs for reliable locks and writes.` +
-      formatBetterHostClassAdvice(context, className)
+  const verdict = isSure
+    ? t`${className} is not block storage, which ${owner} needs for reliable locks and writes.`
     : t`Judging by its name, ${className} is not block storage, which ${owner} needs for reliable locks and writes.`
-  return { paths: [classSetting.path], message, ...buildBetterClassFixField(classSetting, context) }
+  const fixField = buildBetterClassFixField(classSetting, context)
+  return {
+    paths: [classSetting.path],
+    message: verdict + formatAdvice(context, effectiveClass, fixField),
+    ...fixField,
+  }
 }
 
 function reportLocalDisk({ classSetting, isSure }: EffectiveClass): RawFinding {

@@ -40,11 +40,9 @@ const etcdSecurity: SecurityPaths = {
 }
 const containerUserPath = [...controlPlaneSecurity.container, 'runAsUser']
 const podSecurityStandardPath = splitDottedPath('policies.podSecurityStandard')
-const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const rootlessDocs = 'loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/rootless-mode.mdx'
 
 const rootUserId = 0
-const suggestedUserId = 12345
 const podSecurityStandards = ['privileged', 'baseline', 'restricted']
 
 const extraRoleRulesPath = splitDottedPath('rbac.role.extraRules')
@@ -157,18 +155,6 @@ export const securityContextRules: readonly Rule[] = [
           podSecurityContext: { runAsUser: 1, fsGroup: 1 },
         }),
       ],
-    },
-  },
-  {
-    id: 'runasnonroot-uid0',
-    severity: 'error',
-    title: 'The kubelet will not start the pod',
-    why: 'The chart adds its default user 0 to your security context, which is root.',
-    docs: [statefulSetSource],
-    check: checkRunAsNonRoot,
-    examples: {
-      bad: [securityExample({ containerSecurityContext: { runAsNonRoot: true } })],
-      good: [securityExample({ containerSecurityContext: rootlessSettings }), {}],
     },
   },
   {
@@ -294,21 +280,6 @@ function findRootEtcdContainers(values: JsonObject): RootContainers | null {
   // Without fsGroup, that user could not write to the volume of etcd.
   if (copiedUserId > rootUserId) edits.push(editValue.set([...etcdSecurity.pod, 'fsGroup'], copiedUserId))
   return { name: 'etcd', path: etcdSecurity.container, edits }
-}
-
-function checkRunAsNonRoot({ values }: RuleContext): readonly RawFinding[] {
-  const nonRootPath = [...controlPlaneSecurity.container, 'runAsNonRoot']
-  const runsAsRoot = read.number(values, containerUserPath) === rootUserId
-  if (!read.isTrue(values, nonRootPath) || !runsAsRoot) return []
-  const edits = [
-    editValue.set(containerUserPath, suggestedUserId),
-    editValue.set([...controlPlaneSecurity.container, 'runAsGroup'], suggestedUserId),
-    editValue.set([...controlPlaneSecurity.pod, 'fsGroup'], suggestedUserId),
-  ]
-  const message = t`runAsNonRoot is set, but the user is still 0.`
-  return [
-    { paths: [nonRootPath, containerUserPath], message, fix: fix.toConfirm(t`Run as user 12345`, ...edits) },
-  ]
 }
 
 /** Reports the fields that are in the security context at `wrongPath`, but belong in that at `rightPath`. */

@@ -76,8 +76,8 @@ function checkVolumeClaim(context: RuleContext, classSetting: StorageClassSettin
 function isZonalClass(context: RuleContext, className: string): boolean {
   // An empty name stands for the default class of the cloud, which is taken to use SSDs.
   const storageKind =
-    className === '' ? 'ssd' : classifyStorageClass(className, context.cluster.platform)?.kind
-  if (storageKind === undefined) return false
+    className === '' ? 'ssd' : classifyStorageClass({ name: className }, context.cluster.platform).kind
+  if (storageKind === null) return false
   return zonalStorageKinds.includes(storageKind) && !isZoneRedundant(className, context)
 }
 

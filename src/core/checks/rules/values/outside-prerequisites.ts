@@ -4,6 +4,7 @@ import type { JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import { listPassthroughChecks } from '../../../cluster/needs/tls-passthrough.ts'
 
 // These rules point out what a configuration needs outside the chart: an open port for DNS, a flag of the
 // Ingress controller, or a user ID that OpenShift accepts.
@@ -17,9 +18,6 @@ const firstOpenshiftId = 1_000_000_000
 const policySyncPath = splitDottedPath('sync.toHost.networkPolicies.enabled')
 const ingressPath = splitDottedPath('controlPlane.ingress')
 const securityPath = [...valuePaths.controlPlaneStatefulSet, 'security']
-
-/** Matches the annotations of other controllers than nginx, such as `ingress.cilium.io/tls-passthrough`. */
-const otherControllerPattern = /cilium|haproxy|traefik/
 
 export const dnsPortRules: readonly Rule[] = [
   {
@@ -64,9 +62,10 @@ export const ingressPassthroughRule: Rule = {
   title: 'The Ingress controller may not pass TLS through',
   why: 'TLS passthrough is disabled by default. Without it, clients see a certificate named "Kubernetes Ingress Controller Fake Certificate" or "ingress.local".',
   docs: ['loft-sh/vcluster-docs manage/accessing-vcluster.mdx'],
-  check({ values }) {
+  check({ values, confirmedRequirementIds }) {
     const enabledPath = [...ingressPath, 'enabled']
-    if (!read.isTrue(values, enabledPath) || !mayUseNginxController(values)) return []
+    const [hostCheck] = listPassthroughChecks(values)
+    if (!hostCheck || confirmedRequirementIds?.includes(hostCheck.id)) return []
     return [
       { paths: [enabledPath], message: t`The Ingress controller needs the flag --enable-ssl-passthrough.` },
     ]
@@ -126,14 +125,6 @@ function hasOtherDnsPort(values: JsonObject): boolean {
     .objectList(values, [...valuePaths.coredns, 'service', 'spec', 'ports'])
     .map((port) => port['targetPort'] ?? port['port'])
   return targetPorts.length > 0 && targetPorts.every((port) => typeof port === 'number' && port !== 1053)
-}
-
-/** Guesses the controller of the Ingress from its class, or without a class from its annotations. */
-function mayUseNginxController(values: JsonObject): boolean {
-  const className = read.string(values, [...ingressPath, 'spec', 'ingressClassName'])
-  if (className !== '') return className.includes('nginx')
-  const annotationKeys = Object.keys(read.object(values, [...ingressPath, 'annotations']))
-  return !annotationKeys.some((key) => otherControllerPattern.test(key))
 }
 
 function checkOpenshiftIds({ values, cluster }: RuleContext): readonly RawFinding[] {

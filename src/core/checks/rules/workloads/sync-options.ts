@@ -6,6 +6,7 @@ import { isSectionSwitchedOn } from './host-sync.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from './skip-with-private-nodes.ts'
+import { listDnsLoginChecks, pullSecretPaths } from '../../../cluster/needs/pull-secrets.ts'
 
 // vCluster syncs the pods of tenants, and the resources that they use, to the host cluster. These rules
 // report sync settings that leave those pods without something they need: a kind of resource, or the settings
@@ -57,6 +58,17 @@ const workloadAccountUnusedRule: Rule = {
         { serviceAccounts: enabled },
         buildAccountOverrides({ annotations: { 'example.com/role': 'reader' } }),
       ),
+      ruleExample.syncToHost(
+        { serviceAccounts: enabled },
+        {
+          controlPlane: {
+            advanced: {
+              defaultImageRegistry: 'registry.example.com',
+              serviceAccount: { imagePullSecrets: [{ name: 'login' }] },
+            },
+          },
+        },
+      ),
     ],
     good: [ruleExample.syncToHost({ serviceAccounts: enabled }), { overrides: pullSecretOverrides }],
   },
@@ -84,10 +96,25 @@ function checkRequiredSyncs({ values }: RuleContext): readonly RawFinding[] {
   return findings
 }
 
-function checkWorkloadAccount({ values }: RuleContext): readonly RawFinding[] {
+function checkWorkloadAccount({
+  values,
+  release,
+  isInWebPage,
+  confirmedRequirementIds,
+}: RuleContext): readonly RawFinding[] {
   if (!isSectionSwitchedOn(values, 'sync.toHost.serviceAccounts')) return []
   const findings: RawFinding[] = []
-  for (const key of ['imagePullSecrets', 'annotations']) {
+  const [dnsLoginCheck] = listDnsLoginChecks(values, release)
+  if (dnsLoginCheck && !confirmedRequirementIds?.includes(dnsLoginCheck.id)) {
+    findings.push({
+      paths: [serviceAccountSyncPath, ...pullSecretPaths.filter((path) => isNonEmptyListOrMap(values, path))],
+      ...(isInWebPage && { stops: 'dns' }),
+      title: t`CoreDNS gets no pull secret`,
+      message: t`With synced service accounts, your pull secrets reach neither CoreDNS nor tenant pods. DNS will not start until you add one to the service account kube-system/coredns in the virtual cluster.`,
+      fix: fix.toConfirm(t`Stop syncing service accounts`, editValue.unset(serviceAccountSyncPath)),
+    })
+  }
+  for (const key of dnsLoginCheck ? ['annotations'] : ['imagePullSecrets', 'annotations']) {
     const path = [...workloadAccountPath, key]
     if (!isNonEmptyListOrMap(values, path)) continue
     findings.push({

@@ -64,16 +64,11 @@ function resolveClass(
   const hostClass = findHostStorageClass(setting.className, host)
   const expectedClassName = setting.className === '' ? assumedDefaultName : setting.className
   const className = hostClass ? hostClass.name : expectedClassName
-  const isClassNameKnown = className !== ''
-
-  // The host facts may say which storage is behind the class. Otherwise, we guess it from the class name.
-  const kindOnHost: StorageKind | null | undefined = hostClass?.disk
-  const guessFromName = isClassNameKnown ? classifyStorageClass(className, cluster.platform) : null
-  const isWeakGuess = !kindOnHost && guessFromName?.confidence === 'low'
+  const { kind, confidence } = classifyStorageClass(hostClass ?? { name: className }, cluster.platform)
   return {
     classSetting: { ...setting, className },
-    storageKind: kindOnHost ?? guessFromName?.kind ?? null,
-    isSure: !isWeakGuess,
+    storageKind: kind,
+    isSure: confidence !== 'low',
     hostClass,
   }
 }

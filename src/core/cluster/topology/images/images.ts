@@ -5,7 +5,6 @@ import type { StatedClusterFacts } from '../../../config.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
-import { readBackupJobSettings } from '../host-manifests.ts'
 import { resolveTenantKubernetesVersion } from '../kubernetes-version.ts'
 import { valuePaths } from '../paths.ts'
 import { getDnsLocation, readAsWorkload } from '../workloads.ts'
@@ -81,12 +80,18 @@ export function listMirroredImages(installation: RenderedInstallation): readonly
     .filter((image) => image.startsWith(registryPrefix))
     .map((image) => image.slice(registryPrefix.length))
   const imagesWithoutRegistry = new Set([...renderedImages, ...listImagesAddedAtRunTime(installation)])
-  // The pod that restores a scheduled backup uses BusyBox, even if the job does not.
-  if (readBackupJobSettings(values)) imagesWithoutRegistry.add(busyboxRepositoryAndTag)
+  // The pods of the runbook and of the network test use BusyBox.
+  imagesWithoutRegistry.add(busyboxRepositoryAndTag)
   return [...imagesWithoutRegistry].map((image) => {
     const repository = image.replace(tagOrDigestPattern, '')
     return { from: `${findPublicRegistry(repository, catalog)}/${image}`, to: `${registryPrefix}${image}` }
   })
+}
+
+/** Returns the BusyBox in the user's own registry, or null without such a registry. */
+export function findMirroredBusybox(values: JsonObject): string | null {
+  const mirror = read.string(values, defaultRegistrySettingPath)
+  return mirror === '' ? null : `${mirror}/${busyboxRepositoryAndTag}`
 }
 
 function listContainerImages(manifests: readonly Manifest[]): readonly string[] {

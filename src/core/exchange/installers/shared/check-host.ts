@@ -134,7 +134,7 @@ function buildPreparationRemedy({ label, text: commands }: HostCheckHelp, shell:
  * Offers to create the object from a manifest. A second variant of a manifest is the one for EKS Auto Mode.
  */
 function buildManifestRemedy(help: HostCheckHelp, objectName: string, shell: Shell): Remedy {
-  const title = t`Create ${objectName}`
+  const title = help.title ?? t`Create ${objectName}`
   const script = buildKubectlCreateScript(help.text, shell)
   if (!help.otherHostVariant) return { title, alternatives: [{ note: '', script }] }
   const autoModeScript = buildKubectlCreateScript(help.otherHostVariant.text, shell)

@@ -94,6 +94,7 @@ test('without internet access: copies every image and the chart, creates the nam
     'registry.k8s.io etcd',
     'docker.io coredns/coredns',
     'mirror.gcr.io library/alpine',
+    'mirror.gcr.io library/busybox',
   ])
   expect(prepare).toMatch(
     /helm push .*create namespace team\nkubectl create secret docker-registry regcred /s,

@@ -249,7 +249,9 @@ function buildWaitStep(installer: InstallCommands, request: InstallRequest, shel
   const expectedPods = nodeShortage
     ? describePendingPods(podCount, nodeShortage)
     : describeRunningPods(podCount)
-  const note = nodeShortage ? explainShortage(nodeShortage) : ''
+  const needsDnsLogin = request.manualHostChecks.some(({ ruleId }) => ruleId === 'workload-account-unused')
+  const dnsNote = needsDnsLogin ? t`Do not wait for CoreDNS: a later step gives it its pull secret.` : ''
+  const note = nodeShortage ? explainShortage(nodeShortage) : dnsNote
   // If Helm rejects the values, there are no manifests, and the number of pods is unknown.
   const result = manifests.length === 0 ? '' : t`after a few minutes, you should see ${expectedPods}`
   const commands: string[] = []

@@ -154,7 +154,7 @@ function lacksNeededClusterRole(input: PlanInput, release: RenderedRelease): boo
     const { manifests } = rerenderWithValues(input, release, overrides)
     return manifests.map(({ object }) => object).filter((object) => !!object)
   }
-  return needsDisabledClusterRole(release, renderObjects)
+  return needsDisabledClusterRole(release, renderObjects, input.config.release.namespace)
 }
 
 function buildHostCheckSteps(hostChecks: readonly HostCheck[]): readonly PlanStep[] {

@@ -11,7 +11,7 @@ import {
   type TemporaryPod,
 } from './procedure.ts'
 import { busyboxRepositoryAndTag } from '../../../chart/generators/backup-job.ts'
-import { defaultRegistrySettingPath } from '../../../cluster/topology/images/images.ts'
+import { findMirroredBusybox } from '../../../cluster/topology/images/images.ts'
 
 // A restore must change files on the volume of a stopped backing store. This file has the commands for the
 // temporary pod that mounts the volume.
@@ -38,16 +38,16 @@ export function buildHelperPod(
 }
 
 /**
- * Returns a BusyBox image, because `kubectl cp` needs a shell and tar, which the etcd images lack. With a
- * backup job, it is the one that a private registry has already.
+ * Returns a BusyBox image, because `kubectl cp` needs a shell and tar, which the etcd images lack.
  */
 function chooseHelperImage(context: RunbookContext): string {
   const backupCronJob = findBackupCronJob(context)
-  if (!backupCronJob) return 'busybox:stable'
-  const mirror = read.string(context.view.effectiveValues, defaultRegistrySettingPath)
+  const mirroredImage = findMirroredBusybox(context.view.effectiveValues)
+  if (!backupCronJob) return mirroredImage ?? 'busybox:stable'
   return (
     findImageByContainerNames(backupCronJob, ['shell']) ||
-    `${mirror || 'docker.io'}/${busyboxRepositoryAndTag}`
+    mirroredImage ||
+    `docker.io/${busyboxRepositoryAndTag}`
   )
 }
 
