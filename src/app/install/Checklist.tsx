@@ -32,7 +32,11 @@ export const HostChecklist = ({ rows }: { readonly rows: readonly ChecklistRow[]
 
 function RequirementRow({ row }: { readonly row: ChecklistRow }): React.JSX.Element {
   const status = useWizard((state) => getRequirementStatus(row, state))
-  const canConfirm = useWizard(({ view }) => needsConfirmation(row.id, view))
+  const canConfirm = useWizard(
+    ({ view }) =>
+      needsConfirmation(row.id, view) &&
+      view.hostCheckResults.some(({ id, ruleId }) => id === row.id && ruleId !== undefined),
+  )
   return (
     <details open={status === 'missing'}>
       <summary>

@@ -48,3 +48,11 @@ test('with a mirror, the runbook starts no pod from another registry', async () 
   )
   expect(new Set(JSON.stringify(runbook).match(/(?<=--image=)[\w.]+/g))).toEqual(new Set(['mirror.test']))
 })
+
+test('the Role for another namespace copies no wildcard that includes pods/exec', async () => {
+  const overwriteRules = [{ apiGroups: ['', '*'], resources: ['*'], verbs: ['*'] }]
+  const { manualHostChecks } = await viewOf({ exportKubeConfig, rbac: { role: { overwriteRules } } })
+  const role = manualHostChecks.find(({ ruleId }) => ruleId === 'export-secret-access')?.help?.text
+  expect(role).toContain('"pods"')
+  expect(role).not.toContain('*')
+})

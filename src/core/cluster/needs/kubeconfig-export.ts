@@ -8,6 +8,7 @@ import { findControlPlaneWorkload } from '../topology/workloads.ts'
 import { type HostCheck, buildClusterObjectCheck } from './check.ts'
 import { listGrants, isPermissionGranted, readRbacRuleList } from './rbac-grants.ts'
 import { t } from '../../../i18n/index.ts'
+import { parseDnsLabel } from '../../text/formats/names.ts'
 
 // The control plane watches every namespace to which it exports a kubeconfig, for all kinds that it syncs.
 // Without a Role there, it never becomes ready. Source: getLocalCacheOptions in loft-sh/vcluster 0.36.1.
@@ -35,7 +36,7 @@ const writeSecretsRule: RbacRule = {
   resources: ['secrets'],
   verbs: ['create', 'patch', 'update'],
 }
-/** These apply if the values turn off the chart's Role. */
+/** These apply if the values turn off the chart's Role, or give it a wildcard. */
 const basicResources = [
   'configmaps',
   'secrets',
@@ -58,7 +59,7 @@ function listExportTargets(values: JsonObject, release: Release): readonly Expor
   for (const path of paths) {
     const namespace = read.string(values, path)
     // Another rule reports an invalid name.
-    const isOtherNamespace = /^[a-z0-9][-a-z0-9]*$/.test(namespace) && namespace !== release.namespace
+    const isOtherNamespace = parseDnsLabel(namespace).ok && namespace !== release.namespace
     if (isOtherNamespace && !targets.has(namespace)) targets.set(namespace, { path, namespace })
   }
   return [...targets.values()]
@@ -101,22 +102,21 @@ export function listMissingExportRoles(
 /** Returns read-only rules for all that the control plane may watch in its own namespace. */
 function listWatchRules(manifests: readonly Manifest[]): readonly RbacRule[] {
   const role = manifests.find(({ source }) => source === 'templates/role.yaml')?.object
-  const resourcesByGroup = new Map(
-    role
-      ? []
-      : [
-          ['', new Set(basicResources)],
-          ['discovery.k8s.io', new Set(['endpointslices'])],
-        ],
-  )
-  for (const rule of read.objectList(role ?? {}, ['rules'])) {
-    if (!readRbacRuleList(rule, 'verbs').some((verb) => verb === 'watch' || verb === '*')) continue
-    for (const group of readRbacRuleList(rule, 'apiGroups')) {
-      // "get" on a subresource such as pods/exec would allow far more than reading.
-      for (const resource of readRbacRuleList(rule, 'resources').filter((name) => !name.includes('/'))) {
-        resourcesByGroup.set(group, (resourcesByGroup.get(group) ?? new Set<string>()).add(resource))
-      }
-    }
+  const watched = read
+    .objectList(role ?? {}, ['rules'])
+    .filter((rule) => readRbacRuleList(rule, 'verbs').some((verb) => verb === 'watch' || verb === '*'))
+    .flatMap((rule) =>
+      readRbacRuleList(rule, 'apiGroups').flatMap((group) =>
+        readRbacRuleList(rule, 'resources').map((resource) => ({ group, resource })),
+      ),
+    )
+  const resourcesByGroup = new Map<string, Set<string>>()
+  if (!role || watched.some(isCoreWildcard))
+    resourcesByGroup.set('', new Set(basicResources)).set('discovery.k8s.io', new Set(['endpointslices']))
+  for (const { group, resource } of watched) {
+    // "get" on a subresource such as pods/exec would allow far more than reading.
+    if (resource.includes('/') || isCoreWildcard({ group, resource })) continue
+    resourcesByGroup.set(group, (resourcesByGroup.get(group) ?? new Set<string>()).add(resource))
   }
   return [...resourcesByGroup].map(([group, resources]) => ({
     apiGroups: [group],
@@ -124,6 +124,9 @@ function listWatchRules(manifests: readonly Manifest[]): readonly RbacRule[] {
     verbs: readVerbs,
   }))
 }
+
+const isCoreWildcard = ({ group, resource }: Readonly<Record<'group' | 'resource', string>>): boolean =>
+  resource === '*' && (group === '' || group === '*')
 
 function buildRoleCheck(
   namespace: string,

@@ -9,6 +9,7 @@ import { type HostCheck, buildKubectlGetCheck } from './check.ts'
 import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
 import { findPrivateRegistry } from './registries.ts'
 import { t } from '../../../i18n/index.ts'
+import { parseDnsSubdomain } from '../../text/formats/names.ts'
 
 // Tenant pods get their pull secrets from one shared service account on the host cluster. With synced service
 // accounts they do not use it, and neither does CoreDNS. Its login then belongs in the virtual cluster.
@@ -21,7 +22,7 @@ export function listPullSecretNames(values: JsonObject): readonly string[] {
   const names = pullSecretPaths
     .flatMap((path) => read.list(values, path))
     .map((item) => read.string(item, ['name']))
-  return [...new Set(names)].filter((name) => /^[a-z0-9][-.a-z0-9]*$/.test(name))
+  return [...new Set(names)].filter((name) => parseDnsSubdomain(name).ok)
 }
 
 /** Returns the private registry from which CoreDNS pulls without the user's pull secrets, or null. */
@@ -64,6 +65,7 @@ function buildDnsLoginStep(registry: string, { name, namespace }: Release): Post
       'vcluster connect',
       name,
       ['--namespace', namespace],
+      ['--driver', 'helm'],
       commandAfterDoubleDash('kubectl', ...words, '--namespace=kube-system'),
     )
   const secret = 'registry-login'

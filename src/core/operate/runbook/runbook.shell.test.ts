@@ -53,9 +53,9 @@ const cases: readonly (readonly [name: string, chart: string, patch: ConfigPatch
 /** Resource types that the chart only refers to. */
 const referred = ['storageclass', 'secret', 'pvc']
 
-/** Labels that the control plane or a restore sets. */
+/** Labels that the control plane, a restore or the host's Ingress controller sets. */
 const runtimeLabel =
-  /^(?:k8s-app=|vcluster.loft.sh\/managed-by=|vcluster-wizard\/kept-for=|app=vcluster-snapshot$)/
+  /^(?:k8s-app=|vcluster.loft.sh\/managed-by=|vcluster-wizard\/kept-for=|app=vcluster-snapshot$|.*=ingress-nginx$)/
 
 /** References in a kubectl call to objects that do not exist. */
 function strangers({ args }: Call, input: RunbookInput, own: ReadonlySet<string>): readonly string[] {
