@@ -624,6 +624,7 @@ const exceptions: Readonly<Record<string, { may: readonly string[] | 'all'; why:
     may: ['compare', 'export', 'import', 'output'],
     why: 'an upgrade is compared with the running release, and its files can be saved or opened as a new cluster',
   },
+  recovery: { may: ['runbook', 'import'], why: 'it shows blocks of the runbook, and can start a new config' },
   open: { may: ['import'], why: 'it shows the text that is being imported' },
   import: { may: ['drafts'], why: 'the current config is saved as a draft before an import' },
   clusters: {

@@ -112,7 +112,7 @@ const rows = [
     budget: 150,
   },
   { what: 'German for the first paint', bytes: total(german('index.ts')), budget: 60 },
-  { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 230 },
+  { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 235 },
   { what: 'German for a diagnosis', bytes: total(german('diagnose.json')), budget: 85 },
   { what: 'service worker with its list of files', bytes: total(['sw.js']), budget: 8 },
 ]

@@ -17,12 +17,12 @@ import type { Action } from '../../wizard/actions/action.ts'
 import { completeOpenFilePatch } from '../../wizard/steps/start/open-file.ts'
 import { openOutputTab } from '../base/state/output-view.ts'
 import { setReceivedLink } from '../base/routing/received-link.ts'
-import { navigate } from '../base/routing/route.ts'
 import { dispatch } from '../base/state/dispatch.ts'
 import { setUserFiles } from '../base/state/user-files.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { saveDraftAndStartNew } from '../drafts/save-drafts.ts'
 import { chooseChartId } from '../../core/chart/releases/resolve-version.ts'
+import { showOpenedValues } from '../base/routing/recovery.ts'
 
 // Replaces the configuration on the page with imported values: either as a running release that the user
 // wants to change, or as a new virtual cluster.
@@ -200,7 +200,7 @@ export function openReplacementCluster(): void {
 }
 
 /**
- * Applies a patch exactly as given, runs the further actions, and shows the first step. The configuration
+ * Applies a patch exactly as given, runs the further actions, and shows the result. The configuration
  * before the patch stays available as a draft.
  */
 export function openConfiguration(patch: ConfigPatch, ...furtherActions: readonly Action[]): void {
@@ -210,5 +210,5 @@ export function openConfiguration(patch: ConfigPatch, ...furtherActions: readonl
   openOutputTab('values')
   // The user's "Not a secret" marks belong to the earlier values.
   const patchAction: Action = { type: 'edit-without-follow-ups', patch: { notSecret: [], ...patch } }
-  dispatch([patchAction, ...furtherActions], { onDone: () => navigate('start') })
+  dispatch([patchAction, ...furtherActions], { onDone: showOpenedValues })
 }

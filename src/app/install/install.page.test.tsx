@@ -4,6 +4,7 @@ import { defaultConfig, type Config } from '../../core/index.ts'
 import { findSingleInstallerFileName } from '../base/text/installer-file-name.ts'
 import { setExportOptions } from '../base/export/export-options.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
+import { buildBackupJobManifest, defaultBackupJob } from '../../core/chart/generators/backup-job.ts'
 
 const named: Config = {
   ...defaultConfig,
@@ -211,4 +212,18 @@ test('several clusters have no field for an OCI address, which their files would
   await page.user.click(await screen.findByRole('button', { name: /^Notes and other downloads/ }))
   screen.getByText(/that Flux was bootstrapped with/)
   expect(screen.queryByRole('textbox', { name: 'Chart in an OCI registry' })).toBeNull()
+})
+
+test.each([
+  ['volume', true],
+  ['s3', false],
+] as const)('with backups to %s, the sentence about the namespace is shown: %s', async (storage, isShown) => {
+  const manifestsTemplate = buildBackupJobManifest({
+    ...defaultBackupJob,
+    store: 'sqlite',
+    storage,
+    bucket: 's3://ab',
+  })
+  await openInstall({ ...named, overrides: { experimental: { deploy: { host: { manifestsTemplate } } } } })
+  expect(screen.queryByText(/^Deleting the namespace loses all data/) !== null).toBe(isShown)
 })

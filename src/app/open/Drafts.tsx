@@ -10,7 +10,6 @@ import {
   removeDraft,
   repairOpenedWork,
 } from '../base/state/drafts.ts'
-import { navigate } from '../base/routing/route.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openConfiguration } from '../import/open-release.ts'
 import { messages } from './messages.ts'
@@ -18,6 +17,7 @@ import styles from './OpenExisting.module.css'
 import { resolveSavedCharts } from '../base/loading/site-charts.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { buildReplacementPatch } from '../base/state/starting-point.ts'
+import { showOpenedValues } from '../base/routing/recovery.ts'
 
 // The list of drafts in the view "Open existing". A draft is earlier work that is saved in this browser.
 
@@ -107,7 +107,7 @@ async function openDraft(draft: Draft): Promise<void> {
   const config = await resolveSavedCharts(repairOpenedWork(draft.config))
   const isAlreadyOpen = isSameConfig(config, getWizardState().config)
   if (isAlreadyOpen) {
-    navigate('start')
+    showOpenedValues()
     return
   }
   openConfiguration(buildReplacementPatch(getWizardState().config, config))

@@ -20,6 +20,7 @@ import { messages } from './messages.ts'
 import styles from './OpenExisting.module.css'
 import { ReleaseDetailsForm } from './ReleaseDetailsForm.tsx'
 import { pasteWithRepairedLineEnds } from '../base/text/damaged-line-ends.ts'
+import { useIsOpeningForRecovery } from '../base/routing/recovery.ts'
 
 // The view "Open existing". The user pastes a text, or chooses files, a folder or a draft. The view then
 // shows why the input cannot be read, or asks for the details that it lacks.
@@ -36,6 +37,7 @@ export default function OpenExisting(): React.JSX.Element {
   const { text, readError, parseFailure, parsedRelease } = useImportState()
   const clusterCount = useClusters(({ assessment }) => assessment.clusters.length)
   const textAreaRef = useRef<HTMLTextAreaElement>(null)
+  const isReleaseLost = useIsOpeningForRecovery()
   const hasError = Boolean(readError ?? parseFailure)
   return (
     <div className={styles['page']}>
@@ -67,7 +69,8 @@ export default function OpenExisting(): React.JSX.Element {
           </Panel>
         )}
       </div>
-      {parsedRelease ? <ReleaseDetailsForm parsedImport={parsedRelease} /> : <HelmCommandsSection />}
+      {parsedRelease && <ReleaseDetailsForm parsedImport={parsedRelease} />}
+      {!parsedRelease && !isReleaseLost && <HelmCommandsSection />}
       <DraftList />
     </div>
   )

@@ -19,6 +19,7 @@ import { messages } from './messages.ts'
 import { ImportNotes } from './Notes.tsx'
 import styles from './OpenExisting.module.css'
 import { type ReleaseDetailsState, useReleaseDetailsForm } from './release-details-form.ts'
+import { useIsOpeningForRecovery } from '../base/routing/recovery.ts'
 
 // The form that appears after a text was imported. It asks for the details of the running release that the
 // text lacks, such as its version and name, and lists what the import has left out or changed.
@@ -96,6 +97,7 @@ interface MissingDetailFieldsProps {
 /** Shows a field for each detail that the imported text lacks, and hints below the fields. */
 function MissingDetailFields({ imported, form }: MissingDetailFieldsProps): React.JSX.Element {
   const { register, errors } = form
+  const isReleaseLost = useIsOpeningForRecovery()
   const lacksVersion = !findMinorOfExactVersion(imported)
   return (
     <>
@@ -122,7 +124,7 @@ function MissingDetailFields({ imported, form }: MissingDetailFieldsProps): Reac
       </div>
       {form.isPrefilled && <p>{messages.prefilledFromCommentsHint()}</p>}
       {!form.hasNameAndNamespace && <p>{messages.missingNamesHint()}</p>}
-      {lacksVersion && (
+      {lacksVersion && !isReleaseLost && (
         <div>
           <p>{messages.versionHelp()}</p>
           <CommandBlock text={helmListCommand} />

@@ -10,6 +10,7 @@ import { reparseImport, findMinorOfExactVersion } from '../import/import-session
 import type { ParsedImport, EnteredReleaseDetails } from '../import/open-release.ts'
 import { messages } from './messages.ts'
 import { listOfferedChartIds, resolveVersion } from '../../core/chart/releases/resolve-version.ts'
+import { useRecovery } from '../base/routing/recovery.ts'
 
 // Holds and validates the fields of the form that asks for what an imported text does not say about its
 // release: the chart version, the name, the namespace and the installer. The user can then open the text as a
@@ -44,10 +45,11 @@ const optionalNameSchema = createParserSchema<string>((text) =>
 export function useReleaseDetailsForm(parsedImport: ParsedImport) {
   const { imported } = parsedImport
   const prefilledFields = useMemo(() => readFieldsFromComments(imported), [imported])
+  const { awaits, name, namespace } = useRecovery()
   const schema = createFormSchema(imported)
   const { control, register, handleSubmit, formState } = useForm({
     resolver: createSchemaResolver(schema),
-    values: { ...emptyFields, ...prefilledFields },
+    values: { ...emptyFields, ...(awaits === 'file' && { name, namespace }), ...prefilledFields },
     resetOptions: { keepDirtyValues: true, keepIsSubmitted: true },
   })
   const fields = { ...emptyFields, ...useWatch({ control }) }

@@ -87,15 +87,6 @@ test('another view opens it at a chapter', async () => {
   await waitFor(() => expect(document.activeElement).toBe(heading))
 })
 
-test('opens at Restore if the backing store has no chapter for a lost namespace', async () => {
-  await openRunbook({
-    ...named,
-    overrides: { controlPlane: { backingStore: { etcd: { embedded: { enabled: true } } } } },
-  })
-  act(() => openRunbookChapter('lost-namespace'))
-  await waitFor(() => expect(document.activeElement?.textContent).toBe('Restore'))
-})
-
 test('folds a script under its name, except while printing', async () => {
   await openRunbook()
   const script = within(chapter('The namespace is gone'))

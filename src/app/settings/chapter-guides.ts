@@ -2,6 +2,7 @@ import type { Runbook } from '../../core/operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import type { Guide } from '../../wizard/search/search-entries.ts'
 import { openRunbookChapter } from '../base/state/output-view.ts'
+import { openRecovery } from '../base/routing/recovery.ts'
 
 /** Lists a search result for each chapter that the runbook of this configuration has. */
 export function listChapterGuides({ sections }: Runbook): readonly Guide[] {
@@ -12,7 +13,7 @@ export function listChapterGuides({ sections }: Runbook): readonly Guide[] {
     locationTitle: t`Runbook`,
     help: termsByChapterId[id]?.help ?? '',
     keywords: `runbook ${termsByChapterId[id]?.keywords ?? ''}`,
-    open: () => openRunbookChapter(id),
+    open: () => (id === 'lost-namespace' ? openRecovery() : openRunbookChapter(id)),
   }))
 }
 

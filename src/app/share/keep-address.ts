@@ -100,10 +100,10 @@ async function buildConfigFragment(config: Config): Promise<string | null> {
 }
 
 /**
- * Matches the routes that are not about the page's own configuration: troubleshooting (`broken`) and
- * `clusters`.
+ * Matches the routes that are not about the page's own configuration: troubleshooting (`broken`),
+ * `clusters` and `recovery`.
  */
-const routeWithoutConfigPattern = /^(broken|clusters)/i
+const routeWithoutConfigPattern = /^(broken|clusters|recovery)/i
 
 /** Puts the configuration into the URL or, without one, the route. Returns whether anything was written. */
 function writeUrlIfNeeded(configFragment: string | null): boolean {

@@ -41,6 +41,8 @@ import {
   LazyWhatIf,
   preloadLinkedView,
   troubleshootViewId,
+  importScreen,
+  LazyRecovery,
 } from './lazy-views.ts'
 import { useGlobalShortcuts } from './use-global-shortcuts.ts'
 
@@ -48,6 +50,7 @@ import { useGlobalShortcuts } from './use-global-shortcuts.ts'
 // Each task consists of views, such as the steps of the form, and the URL selects one by its ID: `#findings`.
 
 const Dialogs = createComponentLoadedAfterPaint(() => import('./Dialogs.tsx'))
+const RecoveryReminder = createComponentLoadedAfterPaint(() => importScreen('recoveryReminder'))
 const StatusAnnouncer = createComponentLoadedAfterPaint(() => import('./StatusAnnouncer.tsx'))
 
 const stepIds = wizardStepOutlines.map((step) => step.id)
@@ -56,8 +59,15 @@ const stepIds = wizardStepOutlines.map((step) => step.id)
 const taskByViewId: Readonly<Record<string, Task>> = {
   open: 'open',
   clusters: 'open',
+  recovery: 'troubleshoot',
   [troubleshootViewId]: 'troubleshoot',
 }
+
+const recoveryReminder = (
+  <LazyPart shouldHideInlineError>
+    <RecoveryReminder />
+  </LazyPart>
+)
 
 const mainRegionAttributes = { role: 'main', id: 'main', tabIndex: -1 }
 
@@ -96,6 +106,7 @@ export function App({ onShown }: AppProps): React.JSX.Element {
         <main className={styles['form']} id="main" tabIndex={-1}>
           <LazyPart key={task} loadingFallback={busyPlaceholder}>
             <Page>
+              {task === 'open' && recoveryReminder}
               <OpenOrTroubleshootView viewId={viewId} />
             </Page>
           </LazyPart>
@@ -123,6 +134,7 @@ function OpenOrTroubleshootView({ viewId }: ViewProps): React.JSX.Element {
   const hasRepositoryFiles = useClusters(({ files }) => files.length > 0)
   const hasClusterListFromHost = useWizard(({ config }) => Boolean(config.host?.virtualClusters))
   if (viewId === troubleshootViewId) return <LazyTroubleshoot />
+  if (viewId === 'recovery') return <LazyRecovery />
   const hasClustersToList = hasRepositoryFiles || hasClusterListFromHost
   if (viewId === 'clusters' && hasClustersToList) return <LazyClusters />
   return <LazyOpenExisting />
@@ -200,6 +212,7 @@ function FormColumn({ viewId: selectedViewId, lastStepId }: ConfigureViewProps):
   const hasFooter = viewId !== 'what-if'
   return (
     <Page footer={hasFooter && <StepFooter viewId={viewId} lastStepId={lastStepId} />}>
+      {recoveryReminder}
       <FormColumnBody viewId={viewId} />
     </Page>
   )

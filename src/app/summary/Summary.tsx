@@ -18,7 +18,7 @@ import { allFieldSets, getEntryElementId } from '../../wizard/steps/field-index.
 import { messages } from './messages.ts'
 import styles from './Summary.module.css'
 import { formatTotalFootprint } from './totals.ts'
-import { lacksBackups } from '../../wizard/steps/persistence/backups.ts'
+import { hasBackupsOnlyInNamespace, lacksBackups } from '../../wizard/steps/persistence/backups.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { Prose } from '../../ui/Prose.tsx'
 
@@ -206,13 +206,17 @@ export function SummaryFold(): React.JSX.Element {
   const preview = useWizard(({ config, view }) =>
     previewedStepIds.map((stepId) => summariseStep(stepId, view, config)).join(' · '),
   )
-  const hasNoBackups = useWizard(({ config, view }) => lacksBackups(config, view))
-  const backupNote = useDeploymentMode() === null ? messages.noBackupsOfNamespace() : messages.noBackups()
+  const hasHostCluster = useDeploymentMode() === null
+  const backupNote = useWizard(({ config, view }) => {
+    if (hasBackupsOnlyInNamespace(config, view)) return messages.backupsInNamespace()
+    if (!lacksBackups(config, view)) return null
+    return hasHostCluster ? messages.noBackupsOfNamespace() : messages.noBackups()
+  })
   return (
     <InitiallyCollapsedSection
       title={messages.summary()}
-      summary={hasNoBackups ? backupNote : preview}
-      isSet={hasNoBackups}
+      summary={backupNote ?? preview}
+      isSet={backupNote !== null}
     >
       <div className={styles['inset']}>
         <CurrentSummary />

@@ -5,6 +5,7 @@ import { pluralSuffix, t } from '../../i18n/index.ts'
 export const messages = {
   noBackups: () => t`No backups.`,
   noBackupsOfNamespace: () => t`No backups. Deleting the namespace loses all data.`,
+  backupsInNamespace: () => t`Deleting the namespace loses all data and its backups.`,
   summary: () => t`Summary`,
   errorCount: (count: number) => t`${count} error${pluralSuffix(count)}`,
   warningCount: (count: number) => t`${count} warning${pluralSuffix(count)}`,

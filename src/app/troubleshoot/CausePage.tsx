@@ -28,6 +28,7 @@ import {
   NameFields,
   WhatNotToDo,
   CollapsedSymptomList,
+  RecoveryButton,
 } from './result-components.tsx'
 import { PasteField } from './PasteField.tsx'
 import { FaultySetting } from './FaultySetting.tsx'
@@ -197,7 +198,8 @@ function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemPr
   const { text, commands, runbook: runbookChapter, changes: changesCluster } = step
   const { failedNode } = cause
   const canSimulateFailure = failedNode !== null && hasOpenValuesFile()
-  const canOpenRunbook = runbookChapter !== undefined && !isFileForOtherCluster
+  const isRecovery = runbookChapter === 'lost-namespace'
+  const canOpenRunbook = runbookChapter !== undefined && !isRecovery && !isFileForOtherCluster
   return (
     <li>
       <div className={styles['step']}>
@@ -211,6 +213,7 @@ function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemPr
       ) : (
         commands.map((command) => <ShellCommands key={command} text={command} />)
       )}
+      {isRecovery && <RecoveryButton />}
       {canOpenRunbook && <RunbookLink chapterId={runbookChapter} />}
     </li>
   )

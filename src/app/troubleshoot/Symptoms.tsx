@@ -10,6 +10,7 @@ import { useWizard } from '../base/state/store.ts'
 import { chooseSymptom } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 import styles from './Symptoms.module.css'
+import { openRecovery } from '../base/routing/recovery.ts'
 
 interface SymptomsProps {
   readonly title: string
@@ -45,7 +46,12 @@ export function Symptoms({ title, likelySymptoms = [] }: SymptomsProps): React.J
             <ul>
               {symptoms.map((symptom) => (
                 <li key={symptom.id}>
-                  <button type="button" onClick={() => chooseSymptom(symptom.id)}>
+                  <button
+                    type="button"
+                    onClick={() =>
+                      symptom.id === 'namespace-gone' ? openRecovery() : chooseSymptom(symptom.id)
+                    }
+                  >
                     {symptom.title}
                   </button>
                 </li>

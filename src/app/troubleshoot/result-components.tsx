@@ -9,6 +9,8 @@ import styles from './Troubleshoot.module.css'
 import { returnToInputPage, setEnteredNames, useDiagnosisState } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 import { Prose } from '../../ui/Prose.tsx'
+import { openRecovery } from '../base/routing/recovery.ts'
+import { t } from '../../i18n/index.ts'
 
 // Small components that the result pages of Troubleshoot share.
 
@@ -29,6 +31,19 @@ export const BackButton = (): React.JSX.Element => (
     {messages.back()}
   </Button>
 )
+
+/** Passes on only typed or pasted names: the open values may be those of another cluster. */
+export function RecoveryButton(): React.JSX.Element {
+  const { knownMessage, enteredNames, text } = useDiagnosisState()
+  const keepIfPasted = (name?: string | null): string => (name && text.includes(name) ? name : '')
+  const startRecovery = (): void =>
+    openRecovery({
+      name: keepIfPasted(knownMessage?.about.cluster),
+      namespace: keepIfPasted(knownMessage?.about.namespace),
+      ...enteredNames,
+    })
+  return <Button onClick={startRecovery}>{t`Start the recovery`}</Button>
+}
 
 /** Says that the open values file is about another cluster than the pasted text. */
 export function ClusterConflictNote({ text }: { readonly text: string | null }): React.JSX.Element | null {

@@ -233,13 +233,6 @@ test('a step that depends on the backing store leads to its chapter of the runbo
   await waitFor(() => expect(document.activeElement?.tagName).toBe('H2'))
 })
 
-test('without a values file, the link to the recovery says that its commands are an example', async () => {
-  const { user } = await openBroken()
-  await user.paste('my namespace was deleted')
-  await user.click(await screen.findByRole('button', { name: /runbook/, description: /only an example/ }))
-  await waitFor(() => expect(document.activeElement?.textContent).toBe('The namespace is gone'))
-})
-
 const needsLicense = "you are trying to use a vCluster pro feature 'embedded-etcd'"
 
 const pageText = (): string => screen.getByRole('main').textContent

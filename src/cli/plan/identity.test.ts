@@ -63,7 +63,7 @@ describe.each([
   })
 
   test.each([
-    ['{}', 'releaseName: b', 'The old data stays on its volume'],
+    ['{}', 'releaseName: b', 'The old volume stays'],
     ['{}', 'storageNamespace: team', 'is kept and used again'],
     [
       '{controlPlane: {statefulSet: {persistence: {volumeClaim: {retentionPolicy: Delete}}}}}',
@@ -73,7 +73,7 @@ describe.each([
     [
       '{controlPlane: {backingStore: {database: {external: {enabled: true, dataSource: "mysql://db"}}}}}',
       'releaseName: b',
-      'stays in the external store',
+      'The external store is kept, but may lose',
     ],
   ])('it says what happens to the data of %s after %s', async (values, spec, expected) => {
     const { out } = await run(flux('', undefined, values), flux(spec, undefined, values), '-o', 'markdown')

@@ -31,6 +31,7 @@ import { listSafeguardChecks } from '../cluster/needs/aks-safeguards.ts'
 import { listPassthroughChecks } from '../cluster/needs/tls-passthrough.ts'
 import { listExportChecks } from '../cluster/needs/kubeconfig-export.ts'
 import { listDnsLoginChecks } from '../cluster/needs/pull-secrets.ts'
+import { listEtcdCertificateChecks } from '../cluster/needs/etcd-certificate.ts'
 
 export type {
   AnsweredCheck,
@@ -219,6 +220,7 @@ function listChecksForSettings({
   const { effectiveValues, setUps = [] } = installation
   const checks = [
     ...listReferencedHostObjectChecks(effectiveValues, release),
+    ...listEtcdCertificateChecks(effectiveValues, { cluster, release }),
     // A set-up may have a method that lists its own checks.
     ...setUps.flatMap((setUp) => setUp.listHostChecks?.(effectiveValues, { cluster, release }) ?? []),
   ]

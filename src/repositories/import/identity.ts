@@ -195,7 +195,7 @@ const fieldsThatLocateClaims: ReadonlySet<IdentityField> = new Set(['name', 'nam
 function describeDataOutcome(runningRelease: RenderedRelease, changes: readonly IdentityChange[]): string {
   const store = getReleaseStore(runningRelease)
   if (store === 'external-etcd' || store === 'external-database')
-    return t`The data stays in the external store. Two virtual clusters must never use it at the same time.`
+    return t`The external store is kept, but may lose synced objects, so back it up first. Two virtual clusters must never use it at the same time.`
   const storeWorkload = findStoreWorkload(runningRelease)
   const dataLocationKind = findDataLocation(storeWorkload).kind
   const deletesClaims =
@@ -203,8 +203,9 @@ function describeDataOutcome(runningRelease: RenderedRelease, changes: readonly 
   if (dataLocationKind === 'emptyDir' || deletesClaims)
     return t`The data is deleted with the old release. The new virtual cluster starts empty.`
   // The data is on a volume that the user has provided, such as a hostPath.
-  if (dataLocationKind !== 'claims') return t`The data stays on your own volume, if that outlives the pod.`
+  if (dataLocationKind !== 'claims')
+    return t`Your own volume is kept if it outlives the pod, but may lose synced objects, so back it up first.`
   return changes.some(({ field }) => fieldsThatLocateClaims.has(field))
-    ? t`The new virtual cluster starts empty. The old data stays on its volume until the claim or the namespace is deleted.`
-    : t`The volume with the data of the control plane is kept and used again. The volumes of workloads can be lost.`
+    ? t`The new virtual cluster starts empty. The old volume stays until its claim or the namespace is deleted, but may lose synced objects, so back it up first.`
+    : t`The volume with the data of the control plane is kept and used again, but may lose synced objects, so back it up first. The volumes of workloads can be lost.`
 }

@@ -271,7 +271,7 @@ export const volumeHelp: HelpTable = nestHelp('controlPlane', {
     help: 'How the volume can be mounted; set exactly one mode. Every pod has its own volume, so shared modes only bring slower file storage.',
   },
   'statefulSet.persistence.volumeClaim.retentionPolicy': {
-    help: 'What happens to the volumes when the StatefulSet is deleted. Delete also applies after an accidental uninstall. With Retain, a new release with the same name reuses the data.',
+    help: 'What happens to the volumes when the StatefulSet is deleted. Delete also applies after an accidental uninstall. With Retain, a new release with the same name reuses the volumes, but an uninstall can delete synced objects from them.',
   },
   'backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.enabled': {
     help: 'Claims a volume for each member. If off, a recreated member starts empty and cannot rejoin.',

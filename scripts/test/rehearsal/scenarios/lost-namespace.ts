@@ -27,6 +27,7 @@ interface Accident {
   readonly isReinstalled?: true
   /** The namespace and its claims stay. */
   readonly isOnlyUninstalled?: true
+  readonly lacksObjects?: true
   readonly isInterrupted?: true
 }
 
@@ -99,20 +100,23 @@ async function recover(first: Stage, accident: Accident): Promise<void> {
     await first.upgrade(runbook.values)
   }
   const stage = { ...first, terminal: await first.openTerminal() }
-  await followSequence(stage, runbook.listBlocks('lost-namespace'), {
+  const { lacksObjects = false } = accident
+  const safetyBackup = await followSequence(stage, runbook.listBlocks('lost-namespace'), {
     backup: job ? undefined : backup,
     certificates: lacksCertificates ? undefined : certificates,
     oldVolumes,
     isInstalled: isReinstalled,
+    lacksObjects,
     isInterrupted,
   })
 
   const when = 'after the recovery'
-  const expected = survivors.test('data-') ? newest : saved
+  const expected = survivors.test('data-') && !lacksObjects ? newest : saved
   const empty: State = { name: 'empty', data: new Map() }
   await judge.expectData(when, expected)
   await judge.expectRunning(when)
-  judge.expectStarts(when, expected, ...(expected === saved || isReinstalled ? [empty] : []))
+  if (lacksObjects) judge.expectStarts(when, expected, newest)
+  else judge.expectStarts(when, expected, ...(expected === saved || isReinstalled ? [empty] : []))
   if (hasWorkload) await addWorkloadClaim(stage).then(() => waitForBoundClaim(stage))
   for (const volume of oldVolumes) await release.kubectl('get', `pv/${volume}`)
   // By now, the garbage collector would have deleted a Secret that names its old owner.
@@ -120,6 +124,10 @@ async function recover(first: Stage, accident: Accident): Promise<void> {
   if (readLoadedCertificate(release, 'ca.crt').equals(oldAuthority) === lacksCertificates)
     throw new Error(`${when}, the control plane has ${lacksCertificates ? 'the old' : 'new'} certificates`)
   if (job && !(await runJob(stage)).hasSucceeded) throw new Error(`${when}, the backup job fails`)
+  if (lacksObjects) {
+    await followBlocks(stage.terminal, (await readRunbook(stage)).listCommands('restore'), safetyBackup)
+    await judge.expectData('after the way back', newest)
+  }
 }
 
 const nothing = /^$/
@@ -134,6 +142,7 @@ export function listLostNamespaceScenarios(store: BackupJob['store']): readonly 
     'without-certificates': { survivors: /orders/, lacksCertificates: true },
     'surviving-store': { job, survivors: /./ },
     'surviving-backups': { job, survivors: /-backups$/ },
+    'restore-over-store': { job, survivors: /./, lacksObjects: true },
     'new-claim': { survivors: /./, isReinstalled: true },
     uninstalled: { survivors: /^data-/, isOnlyUninstalled: true, isReinstalled: true },
   }

@@ -7,6 +7,7 @@ import { type Backup, restore, tryRestore } from './actions.ts'
 import { installJob, runJob } from './backup-job.ts'
 import { inBashAndZsh, interruptRestores } from './ctrl-c.ts'
 import { expectRefused } from './every-store.ts'
+import { followBlocks } from '../user.ts'
 
 // The restore of SQLite from a file of the backup job.
 
@@ -67,7 +68,25 @@ async function restoreLostClaim(stage: Stage, backup: Backup): Promise<void> {
   await restore(stage, backup, 'after a lost claim')
 }
 
+/** The job cannot take a snapshot after the first block of Remove has stopped the control plane. */
+async function tryBackupAndRemove(stage: Stage): Promise<void> {
+  const { terminal, judge } = stage
+  const { runbook } = await installJob(stage, { store: 'sqlite' })
+  await judge.change('first')
+  const [, trial = ''] = runbook.listCommands('back-up')
+  const [prompt = '', stop = '', ...removal] = runbook.listCommands('remove')
+  await stage.interrupter.interruptAfter(2, () => terminal.paste(trial))
+  const before = await followBlocks(terminal, [trial, trial, prompt, stop, stop])
+  if (before.failure) throw new Error(`the trial or the stop failed with ${before.failure}`)
+  const { status, output } = await terminal.paste(trial)
+  if (status === 0 || !output.includes('has not succeeded'))
+    throw new Error(`a failed trial printed ${output}`)
+  const { failure } = await followBlocks(terminal, removal)
+  if (failure) throw new Error(`the removal failed with ${failure}`)
+}
+
 export const scheduledSqliteScenarios: readonly Scenario<Sqlite>[] = [
+  { id: 'scheduled/trial-and-remove', play: tryBackupAndRemove },
   { id: 'scheduled/cut-file', play: withDownload(restoreCutFile) },
   { id: 'scheduled/missing-image', play: withDownload(restoreWithoutImage) },
   { id: 'scheduled/lost-claim', play: withDownload(restoreLostClaim) },

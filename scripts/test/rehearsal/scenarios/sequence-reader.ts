@@ -14,6 +14,8 @@ interface Knowledge {
   /** The reader tells these from new volumes by their age. */
   readonly oldVolumes: readonly string[]
   readonly isInstalled: boolean
+  /** The surviving store lacks objects that cannot be applied again. */
+  readonly lacksObjects: boolean
   /** Presses Ctrl-C in each script, one change later each time, until it gets through. */
   readonly isInterrupted: boolean
 }
@@ -38,19 +40,24 @@ async function runBlock(stage: Stage, text: string, { backup, isInterrupted }: K
   return output
 }
 
+/** Returns the name of the backup of the surviving store, if one was taken. */
 export async function followSequence(
   stage: Stage,
   blocks: readonly RunbookBlock[],
   knowledge: Knowledge,
-): Promise<void> {
+): Promise<string | undefined> {
   const { terminal, release } = stage
   let step = 0
+  let safetyBackup: string | undefined
   let output = ''
   let rows: readonly string[] = []
   const hasStore = () => rows.some((row) => row.includes('/data-'))
   function isSkipped({ title, text }: RunbookCommandBlock): boolean {
     if (step === 2) return text.includes('VOLUMES') && rows.length === 0
     if (step === 5) return !hasStore()
+    // The stand-in for the control plane has no API to list objects.
+    if (step === 6) return true
+    if (step === 7 || step === 8) return !knowledge.lacksObjects
     if (title === 'Restart with the old certificates') return !output.includes('Replaced:')
     if (title === 'Install the virtual cluster') return knowledge.isInstalled
     return text.includes('CERTIFICATES') && !knowledge.certificates
@@ -67,9 +74,15 @@ export async function followSequence(
       .replace("CERTIFICATES='FILE'", `CERTIFICATES='${knowledge.certificates}'`)
       // The lab has no chart repository.
       .replace(/vcluster --version=[^]*?--repo=\S+/, join(release.folder, 'chart'))
-    if (step === 6 && hasStore()) {
+    if (step === 9 && hasStore() && !knowledge.lacksObjects) {
       // The reader overlooks that the sequence has ended. The restore must refuse.
       await followBlocks(terminal, [text], knowledge.backup)
+      continue
+    }
+    if (step === 7) {
+      const { backup, failure } = await followBlocks(terminal, [text], safetyBackup)
+      if (failure) throw new Error(`the backup of the surviving store failed with ${failure}`)
+      safetyBackup ??= backup
       continue
     }
     output = await runBlock(stage, text, knowledge)
@@ -77,4 +90,5 @@ export async function followSequence(
     if (block.title === 'List the volumes of the namespace')
       rows = output.split('\n').filter((row) => knowledge.oldVolumes.includes(readName(row)))
   }
+  return safetyBackup
 }

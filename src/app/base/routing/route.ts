@@ -71,6 +71,7 @@ export function readCurrentRoute(): string {
 /** Maps the IDs that views had in earlier versions to their current IDs. */
 const currentViewsByOldId = new Map([
   ['review', 'install'],
+  ['runbook/lost-namespace', 'recovery'],
   ['runs-now', 'open'],
 ])
 
@@ -84,6 +85,7 @@ const nonStepViews = [
   'findings',
   'open',
   'output',
+  'recovery',
   'runbook',
   'settings',
   'shared',

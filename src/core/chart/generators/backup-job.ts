@@ -161,9 +161,16 @@ function formatEtcdSnapshotContainer(): string {
   resources: *resources`
 }
 
+/** With an OCIRepository, Flux adds `+DIGEST` to the version of the chart. No tag can contain that. */
+const cliRepositoryAndTag = 'loft-sh/vcluster-cli:{{ .Chart.Version | splitList "+" | first }}'
+
+/** Gives a job of the wizard's version 1.7.0 or earlier the current tag. */
+export const repairBackupImageTag = (manifest: string): string =>
+  manifest.replace(/loft-sh\/vcluster-cli:\{\{ *\.Chart\.Version *\}\}/, cliRepositoryAndTag)
+
 /** The image is used for its kubectl. Only this container gets the token of the service account. */
 const sqliteSnapshotContainer = `- name: snapshot
-  image: {{ $mirror | default "ghcr.io" }}/loft-sh/vcluster-cli:{{ .Chart.Version }}
+  image: {{ $mirror | default "ghcr.io" }}/${cliRepositoryAndTag}
   command:
   - sh
   - -ec

@@ -17,6 +17,7 @@ import {
   buildBackupJobManifest,
   backupSettingNames,
   defaultBackupJob,
+  repairBackupImageTag,
 } from './backup-job.ts'
 import {
   isBackupJob,
@@ -83,7 +84,7 @@ function isUneditedBackupJob(manifest: string): boolean {
     })
   }
   const currentManifest = buildBackupJobManifest(job)
-  if (manifest === currentManifest) return true
+  if (repairBackupImageTag(manifest) === currentManifest) return true
   // The jobs of versions 1.2.0 to 1.4.0 differ from the current one only in a line of the S3 script.
   return manifest === revertToFaultyS3Script(currentManifest)
 }

@@ -31,6 +31,7 @@ test('a job for a volume needs its claim first, and is tried on the host cluster
       runsInVirtualCluster: false,
       commands: expect.arrayContaining([expect.stringContaining('create job')]),
     },
+    { id: 'save-certificates', commands: [expect.stringContaining('secret/my-vcluster-certs')] },
   ])
   expect([...listBackupJobChecks({}, config), ...listBackupJobSteps({}, config)]).toEqual([])
 })

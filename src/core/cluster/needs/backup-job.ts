@@ -3,8 +3,14 @@ import { getBackupClaimName, getBackupCronJobName } from '../../chart/generators
 import type { Release } from '../../config.ts'
 import { parseDnsSubdomain } from '../../text/formats/names.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { buildShellCommand } from '../../text/shell/command.ts'
-import { pipeCommands } from '../../text/shell/compose.ts'
+import { buildShellCommand, type PrintedCommand, type CommandPart } from '../../text/shell/command.ts'
+import {
+  pipeCommands,
+  buildFailFastSubshell,
+  shellCode,
+  assignShellVariable,
+  buildShellAssertion,
+} from '../../text/shell/compose.ts'
 import { listBackupVolumeClaims, readBackupJobSettings } from '../topology/host-manifests.ts'
 import {
   type HostCheck,
@@ -14,6 +20,9 @@ import {
 } from './check.ts'
 import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
 import { awsKeyPlaceholders, listBackupBucketChecks } from './snapshot-bucket.ts'
+import { listEnabledDistros } from '../topology/distro.ts'
+import { runWithWorkFolder } from '../../text/shell/backup-files.ts'
+import { buildSaveCertificatesCommands, describeSavedCertificates } from './save-certificates.ts'
 
 // The wizard can add a CronJob that backs up the virtual cluster. This file lists what the job needs in the
 // host cluster, and the commands that try it after the installation.
@@ -56,36 +65,64 @@ function buildAccessKeyCheck(secretName: string, namespace: string): HostCheck {
   return { ...buildSecretCheck(secretName, namespace, awsKeyPlaceholders), id: plainCheckId }
 }
 
-/** Builds the commands that run the job once and wait for it. */
-export function buildBackupTrialCommands({ name, namespace }: Pick<Release, 'name' | 'namespace'>) {
+/** Builds the script that runs the job once, prints its log, and fails unless it has succeeded. */
+export function buildBackupTrialScript({
+  name,
+  namespace,
+}: Pick<Release, 'name' | 'namespace'>): PrintedCommand {
   const cronJobName = getBackupCronJobName(name)
   const jobName = `${cronJobName}-trial`
-  const namespaceOption = ['--namespace', namespace] as const
-  return [
-    buildShellCommand('kubectl delete', `job/${jobName}`, ['--ignore-not-found'], namespaceOption),
-    buildShellCommand('kubectl create job', jobName, ['--from', `cronjob/${cronJobName}`], namespaceOption),
-    buildShellCommand(
-      'kubectl wait',
-      `job/${jobName}`,
-      ['--for', 'condition=Complete'],
-      ['--timeout', '10m'],
-      namespaceOption,
+  const job = `job/${jobName}`
+  const kubectl = (verb: string, ...parts: readonly CommandPart[]): PrintedCommand =>
+    buildShellCommand(`kubectl ${verb}`, ...parts, ['--namespace', namespace])
+  // A Job gets its first condition when it succeeds or fails. kubectl prints "condition met" for both.
+  const waitForEnd = kubectl(
+    'wait',
+    job,
+    ['--for', 'jsonpath={.status.conditions[0].status}=True'],
+    ['--timeout', '10m'],
+  )
+  // After a failed init container, the later ones have no log.
+  const printLog = kubectl('logs', job, ['--all-containers'], ['--ignore-errors'])
+  return buildFailFastSubshell(
+    kubectl('delete', job, ['--ignore-not-found']),
+    kubectl('create job', jobName, ['--from', `cronjob/${cronJobName}`]),
+    shellCode`${waitForEnd} >/dev/null || true`,
+    shellCode`${printLog} || true`,
+    assignShellVariable('result', kubectl('get', job, ['--output', 'jsonpath={.status.conditions[0].type}'])),
+    buildShellAssertion(
+      shellCode`test "$result" = Complete || test "$result" = SuccessCriteriaMet`,
+      'the backup has not succeeded. If there is no log, look at the events of the namespace.',
     ),
-  ]
+    shellCode`echo 'The backup succeeded.'`,
+  )
 }
 
-/** Lists the step that tries the backup after the installation, if the values have a backup job. */
+export const describeBackupTrialResult = (): string =>
+  t`You should see the log of the job, and then "The backup succeeded".`
+
+/** Lists the steps that follow the installation, if the values have a backup job. */
 export const listBackupJobSteps: ListFromValues<PostInstallStep> = (values, { release }) => {
   const job = readBackupJobSettings(values)
   if (!job) return []
-  const successNote = t`It worked if you see “condition met”. Let your monitoring alert on failed Jobs in this namespace.`
+  const successNote = `${describeBackupTrialResult()} ${t`Let your monitoring alert on failed Jobs in this namespace.`}`
   const timingNote = t`Wait until all pods run: the backup fails until the control plane has synced an object.`
+  const trialStep = {
+    id: 'backup-trial',
+    title: t`Try the backup`,
+    note: job.store === 'sqlite' ? `${timingNote} ${successNote}` : successNote,
+    commands: [buildBackupTrialScript(release).text],
+    runsInVirtualCluster: false,
+  }
+  // The recovery can put back only the certificates of k8s.
+  if (listEnabledDistros(values).some((distro) => distro !== 'k8s')) return [trialStep]
   return [
+    trialStep,
     {
-      id: 'backup-trial',
-      title: t`Try the backup`,
-      note: job.store === 'sqlite' ? `${timingNote} ${successNote}` : successNote,
-      commands: buildBackupTrialCommands(release).map(({ text }) => text),
+      id: 'save-certificates',
+      title: t`Save the certificates`,
+      note: `${t`No backup contains them. If the namespace is lost, old kubeconfigs and tokens need this copy.`} ${describeSavedCertificates()}`,
+      commands: [runWithWorkFolder(...buildSaveCertificatesCommands(release)).text],
       runsInVirtualCluster: false,
     },
   ]

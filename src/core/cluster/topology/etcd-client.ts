@@ -71,7 +71,7 @@ export function planMountsWithEtcdCertificate(values: JsonObject, mountPath: str
  * Checks whether the volume differs from what the wizard writes: a whole Secret, mounted once and without
  * `subPath`.
  */
-function isClientVolumeCustomised(values: JsonObject): boolean {
+export function isClientVolumeCustomised(values: JsonObject): boolean {
   const clientMounts = read.list(values, valuePaths.addVolumeMounts).filter(hasClientVolumeName)
   if (clientMounts.length > 1 || read.string(clientMounts[0], ['subPath']) !== '') return true
 
@@ -82,7 +82,7 @@ function isClientVolumeCustomised(values: JsonObject): boolean {
   return !hasOnlySecretName
 }
 
-function hasClientVolumeName(volumeOrMount: Json): boolean {
+export function hasClientVolumeName(volumeOrMount: Json): boolean {
   return read.string(volumeOrMount, ['name']) === etcdClientVolumeName
 }
 

@@ -122,6 +122,10 @@ export function buildDataBackupBlocks(context: RunbookContext): readonly Runbook
   return [...blocks, ...explainBackupLimits(context)]
 }
 
+/** Returns only the backup of the store, without the values and certificates. */
+export const buildStoreBackupBlocks = (context: RunbookContext): readonly RunbookBlock[] =>
+  addPauseIfNeeded(context, chooseProcedures(context).backUp(context, []))
+
 /** Returns the instructions to restore a backup; empty if there is no persistent storage. */
 export function buildDataRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
   return addRestoreSafeguards(context, buildStoreRestoreBlocks(context))

@@ -77,12 +77,12 @@ export function addWrongClusterGuards(
  * Adds the context guard to the blocks of an uninstall or a restore, and a block that asks the user for the
  * context. The release guard is not enough there: it cannot tell staging from production if both have a
  * release of this name.
- * @param isAskedFirst puts the question at the top, for instructions of which the user skips some
+ * @param isAlreadyAsked leaves out the question, for instructions that begin with it
  */
 export function addKubeContextGuards(
   target: CommandTarget,
   blocks: readonly RunbookBlock[],
-  { isAskedFirst = false } = {},
+  { isAlreadyAsked = false } = {},
 ): readonly RunbookBlock[] {
   // If the commands have `--context`, the current context does not matter.
   const hasExplicitContext = target.context !== undefined
@@ -92,17 +92,19 @@ export function addKubeContextGuards(
   const guardedBlocks = blocks.map((block) =>
     needsContextGuard(block) ? addGuardToBlock(block, contextGuard) : block,
   )
-  const contextPrompt = runbookBlock.command(
-    declarePlaceholderVariable('HOST_CONTEXT', 'CONTEXT'),
-    t`Replace CONTEXT with the kubectl context of the host cluster. Another host cluster may have a virtual cluster with the same name.`,
-  )
-  if (isAskedFirst) return [contextPrompt, ...guardedBlocks]
+  if (isAlreadyAsked) return guardedBlocks
   // The prompt must not separate the first guarded block from its introduction.
   const previousBlock = blocks[firstGuardedIndex - 1]
   const hasIntroduction = previousBlock?.kind === 'text' && previousBlock.introducesNextBlock === true
   const promptIndex = hasIntroduction ? firstGuardedIndex - 1 : firstGuardedIndex
-  return guardedBlocks.toSpliced(promptIndex, 0, contextPrompt)
+  return guardedBlocks.toSpliced(promptIndex, 0, buildKubeContextPrompt())
 }
+
+export const buildKubeContextPrompt = (): RunbookBlock =>
+  runbookBlock.command(
+    declarePlaceholderVariable('HOST_CONTEXT', 'CONTEXT'),
+    t`Replace CONTEXT with the kubectl context of the host cluster. Another host cluster may have a virtual cluster with the same name.`,
+  )
 
 /**
  * Returns `script` with a variant of the release guard that looks for other objects: it stops the script

@@ -52,8 +52,8 @@ export function buildApplyAndVerifyBlocks(change: ChangeToApply): readonly Runbo
   // A rejected upgrade may have changed the workload, but not all other objects, and so can look healthy. The
   // user is therefore also told to continue only if the deployment had no error.
   const expectedResult = change.shouldCheckPodAge
-    ? t`You should see the namespaces of the virtual cluster. Continue only then, if the deployment had no error and AGE shows that it has replaced the pods.`
-    : t`You should see the namespaces of the virtual cluster. Continue only then, if the deployment had no error.`
+    ? t`You should see the namespaces of the virtual cluster. Stop here if you do not, if the deployment had an error, or if AGE shows that the pods were not replaced.`
+    : t`You should see the namespaces of the virtual cluster. Stop here if you do not, or if the deployment had an error.`
   return [
     ...buildInstallerApplyBlocks(change),
     ...buildVersionCheckBlocks(change, buildHealthCheckCommands(change), expectedResult),

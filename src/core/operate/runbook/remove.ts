@@ -15,7 +15,7 @@ import {
   joinAndShortenName,
   syncsNamespaces,
 } from './runbook-context.ts'
-import { buildWaitForNoPodsCommand } from './stores/procedure.ts'
+import { buildWaitForNoPodsCommand, buildStopWorkloadCommands } from './stores/procedure.ts'
 import {
   kubectl,
   type RunbookBlock,
@@ -23,12 +23,14 @@ import {
   convertInstallerStepsToBlocks,
   runbookBlock,
 } from './write.ts'
+import { findDataLocation } from '../../cluster/topology/data-location.ts'
 
 // The runbook's section "Remove": how to delete the virtual cluster, and the namespaces and volumes that
 // outlive it.
 
 export function buildRemoveSection(context: RunbookContext): RunbookSection {
   const removalBlocks = [
+    ...buildProtectStoreBlocks(context),
     ...buildUninstallBlocks(context),
     buildWaitForRemovalBlock(context),
     ...buildNamespaceCleanupBlocks(context),
@@ -50,6 +52,43 @@ function buildTenantVolumeWarning(context: RunbookContext): readonly RunbookBloc
       t`The volumes of workloads are deleted as well. Back up the data that you need, or set the reclaim policy of these volumes to Retain.`,
     ),
   ]
+}
+
+/**
+ * An uninstall first deletes the Service that owns the synced objects. A running control plane then deletes
+ * them from its store too. Stopping it first was tried only with Helm, on vCluster 0.37.0-rc.1.
+ */
+function buildProtectStoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  if (!doesStoreOutliveRelease(context)) return []
+  const { tool, isRendered } = getConfiguredInstaller(context.config)
+  if (tool !== 'helm' || isRendered || syncsNamespaces(context)) {
+    return [
+      runbookBlock.warning(
+        t`A volume or external store that is kept may be incomplete: during the removal, vCluster can delete synced Secrets, ConfigMaps, Services and claims from it. If you need the data, take a backup first.`,
+      ),
+    ]
+  }
+  return [
+    runbookBlock.introduction(
+      t`First stop the control plane. Otherwise, it deletes synced Secrets, ConfigMaps, Services and claims from the backing store during the uninstall.`,
+    ),
+    runbookBlock.titledCommand(
+      t`Stop the control plane`,
+      buildStopWorkloadCommands(context, context.controlPlane),
+      t`If you need the data, continue only when this succeeds.`,
+    ),
+  ]
+}
+
+function doesStoreOutliveRelease({
+  topology: { store },
+  deployedEtcd,
+  controlPlane,
+}: RunbookContext): boolean {
+  if (store === 'external-etcd' || store === 'external-database') return true
+  const workload = deployedEtcd ?? controlPlane
+  const { kind } = findDataLocation(workload)
+  return kind === 'claims' ? !deletesClaimsWithStatefulSet(workload.object) : kind !== 'emptyDir'
 }
 
 /**
@@ -140,7 +179,7 @@ function buildClaimCleanupBlocks(context: RunbookContext): readonly RunbookBlock
   // A StatefulSet labels its claims like its pods, so the selector of the pods finds them.
   const showClaimsBlock = runbookBlock.command(
     workloadsWithClaims.map(({ selector }) => kubectl(context, 'get', 'pvc', ['--selector', selector])),
-    t`You should see the volumes that remain. A new virtual cluster with the same name would reuse their data.`,
+    t`You should see the volumes that remain. A new virtual cluster with the same name would reuse them, but check its objects before you rely on that.`,
   )
   const remainingClaims = findRemainingClaims(context, workloadsWithClaims)
   if (remainingClaims === null) {

@@ -16,6 +16,7 @@ import { truncateBytes } from '../../text/go/print.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import type { DerivedView } from '../../derive-values.ts'
 import { read } from '../../text/values/tree.ts'
+import { getCertificatesSecretName } from '../../cluster/needs/save-certificates.ts'
 
 // A runbook has the commands to install, back up, upgrade and repair one virtual cluster, with its real
 // names. `collectRunbookContext`, at the end of this file, collects those names from the rendered manifests.
@@ -172,7 +173,7 @@ export function getSecretAndLeaseNames({ config, view, minor }: RunbookContext):
   ])
   const usesTargetNamespace = minor <= lastMinorWithTargetNamespace && targetNamespace !== ''
   return {
-    certificatesSecret: `${name}-certs`,
+    certificatesSecret: getCertificatesSecretName(name),
     kubeConfigSecret: `vc-${name}`,
     lease: joinAndShortenName('vcluster', name, 'controller'),
     leaseNamespace: usesTargetNamespace ? targetNamespace : namespace,

@@ -209,7 +209,7 @@ test.each([
   // Helm leaves synced namespaces behind, and the CLI deletes more than the virtual cluster by default.
   ['0.36', embeddedNamespaces, 'vcluster delete my-vcluster --keep-pvc --auto-delete-namespace=false'],
 ])('removal with chart %s and %j: %s', async (chart, overrides, words) => {
-  const [, removal] = commandsIn(await blocksOf('remove', chart, { overrides }))
+  const removal = commandsIn(await blocksOf('remove', chart, { overrides })).join('\n')
   expect(removal).toContain(words)
 })
 

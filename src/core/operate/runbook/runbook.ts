@@ -14,7 +14,11 @@ import { buildFailuresSection } from './failures.ts'
 import { buildInstallSection } from './install.ts'
 import { buildFailoverSection } from './fail-over.ts'
 import { buildImmutableSettingsSection } from './immutable-settings.ts'
-import { buildLostNamespaceSection } from './lost-namespace/sequence.ts'
+import {
+  buildLostNamespaceSection,
+  type RecoveryPart,
+  buildRecoveryParts,
+} from './lost-namespace/sequence.ts'
 import { buildPrerequisitesSection } from './prerequisites.ts'
 import { buildRemoveSection } from './remove.ts'
 import { buildScaleSection } from './scale.ts'
@@ -24,7 +28,10 @@ import { buildVerifySection } from './verify.ts'
 import { buildHostlessRunbookSections } from './without-host.ts'
 import { type Runbook, type RunbookSection, type SectionWriter, runbookBlock } from './write.ts'
 import { describeEngineLimit } from '../../text/go/helm-error.ts'
-export { type RunbookBlock, type Runbook, type RunbookSection } from './write.ts'
+
+export { type RunbookBlock, type Runbook, type RunbookSection, runbookBlock } from './write.ts'
+export { getRecoveryTitle, type RecoveryPart, type StoreOutcome } from './lost-namespace/sequence.ts'
+export { buildListVolumesBlock } from './lost-namespace/surviving-volumes.ts'
 export { type RunbookInput } from './runbook-context.ts'
 export { escapeMarkdownText, formatRunbookMarkdown, formatMarkdownTableRow } from './markdown.ts'
 
@@ -80,6 +87,12 @@ export function buildRunbook(input: RunbookInput): Runbook {
     title: t`Runbook: ${name}, vCluster ${chartVersion}`,
     sections: buildHostlessRunbookSections({ ...input, machines }),
   }
+}
+
+/** Returns the section "The namespace is gone" in parts; none if the runbook lacks it. */
+export function buildRecovery(input: RunbookInput): readonly RecoveryPart[] {
+  const context = collectRunbookContext(input)
+  return context && !planMachines(input.config) ? buildRecoveryParts(context) : []
 }
 
 function buildHostedSections(context: RunbookContext): readonly RunbookSection[] {

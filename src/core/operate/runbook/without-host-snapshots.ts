@@ -13,16 +13,15 @@ import {
 } from '../../text/shell/command.ts'
 import { buildFailFastSubshell, shellCode, wrapRawShellText } from '../../text/shell/compose.ts'
 import type { RunbookInput } from './runbook-context.ts'
-import {
-  buildBackupNamePrompt,
-  backupToRestoreVariable,
-  buildRenameToBackupCommands,
-  runWithWorkFolder,
-  getWorkFilePath,
-} from './stores/procedure.ts'
+import { buildBackupNamePrompt, backupToRestoreVariable } from './stores/procedure.ts'
 import { buildSnapshotAddressPrompt, buildArchiveCheckCommands } from './stores/snapshot-archive.ts'
 import { buildSnapshotExistsCheck, type SnapshotCli, buildTakeSnapshotBlocks } from './stores/snapshot-cli.ts'
 import { type RunbookBlock, runbookBlock } from './write.ts'
+import {
+  buildRenameToBackupCommands,
+  runWithWorkFolder,
+  getWorkFilePath,
+} from '../../text/shell/backup-files.ts'
 
 // The instructions to take and restore a snapshot of a virtual cluster without a host cluster ("hostless"):
 // Standalone, which runs as a service on Linux machines, or the Docker driver.
@@ -69,7 +68,7 @@ function buildDockerSnapshotBlock(cluster: HostlessCluster): RunbookBlock {
         toOutputFileArgument(snapshotFile),
       ),
       buildShellCommand('gzip -t', toInputFileArgument(snapshotFile)),
-      ...buildRenameToBackupCommands(cluster, snapshotFile, '.tar.gz'),
+      ...buildRenameToBackupCommands(cluster.config.release.name, snapshotFile, '.tar.gz'),
     ),
     t`The cluster stops meanwhile. After an interruption, it stays stopped until you resume it.`,
   )

@@ -77,7 +77,7 @@ export interface CommandTarget {
 
 /** Builds a kubectl command for the host cluster, without a namespace. */
 export const kubectlWithoutNamespace = (
-  { context: kubectlContext }: CommandTarget,
+  { context: kubectlContext }: Pick<CommandTarget, 'context'>,
   verb: string,
   ...parts: readonly CommandPart[]
 ): PrintedCommand =>

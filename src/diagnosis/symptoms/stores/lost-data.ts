@@ -13,7 +13,7 @@ export const recoverySteps: readonly RepairStep[] = [
     text: 'Copy your backups to a safe place. Argo CD or Flux may already have reinstalled the backup job.',
   },
   {
-    text: 'Recover from a surviving volume or a backup. For stores other than SQLite and deployed etcd, the runbook has only "Restore"; an external store usually still has its data.',
+    text: 'Recover from a surviving volume or a backup. For stores other than SQLite and deployed etcd, the runbook has only "Restore"; an external store is kept, but may have lost synced objects.',
     runbook: 'lost-namespace',
   },
 ]

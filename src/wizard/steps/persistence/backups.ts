@@ -92,6 +92,18 @@ export const lacksBackups: ConfigCondition = (config, view) => {
   return !snapshotSections.some((section) => areSnapshotsScheduled(section, view))
 }
 
+/** Holds if the data and all its scheduled backups are on volumes of the release's namespace. */
+export const hasBackupsOnlyInNamespace: ConfigCondition = (config, view) => {
+  if (getBackupMethod(config, view) === externalToolsMethod || resolveDeploymentMode(config) !== null)
+    return false
+  const targets = snapshotSections
+    .filter((section) => areSnapshotsScheduled(section, view))
+    .map(({ path }) => getDottedValue(view.effectiveValues, `${path}.storage.type`))
+  const job = readBackupJobSettings(view.effectiveValues)
+  if (job) targets.push(job.storage)
+  return targets.length > 0 && targets.every((target) => target === 'volume' || target === 'container')
+}
+
 /** Says how to take a manual backup. If no backup can be scheduled, the text starts with the reason. */
 export function getManualBackupAdvice(config: Config, view: DerivedView): string {
   const method = getBackupMethod(config, view)

@@ -48,7 +48,7 @@ const defineClaimRow = (persistencePath: string, when: ConfigCondition): FormRow
     {
       path: `${persistencePath}.volumeClaim.retentionPolicy`,
       title: 'Retention policy',
-      help: 'Whether the data is kept after an uninstall.',
+      help: 'Whether the volume is kept after an uninstall.',
       options: ['Retain', 'Delete'],
     },
   ],

@@ -5,6 +5,7 @@ import {
   buildBackupJobManifest,
   defaultBackupJob,
   backupSettingNames,
+  repairBackupImageTag,
 } from '../../../chart/generators/backup-job.ts'
 import {
   readBackupJobSettings,
@@ -89,6 +90,7 @@ function checkBackupJob(context: RuleContext): readonly RawFinding[] {
   return [
     ...checkBucket(values),
     ...checkFluxSubstitution(context, job),
+    ...checkDigestInImageTag(context, job),
     ...(settings.store === 'sqlite' ? checkExecPermission(context) : checkJobVersion(context, job)),
     ...checkSchedule(values),
     ...checkKeepCount(values),
@@ -148,6 +150,21 @@ function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readon
   const severity = hasOptionalFluxVariables(context) ? 'warning' : 'info'
   const message = t`If Flux substitutes variables with postBuild, it also replaces those of this backup job, and no backup reaches the bucket.`
   return [attachFix(buildPossibleFailureFinding(severity, message), substitutionFix)]
+}
+
+/** This is only a warning, because the cluster may have DisableChartDigestTracking. */
+function checkDigestInImageTag({ cluster, values }: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
+  const repairedManifest = repairBackupImageTag(job.manifest)
+  if (!cluster.tracksDigest || repairedManifest === job.manifest || !isInManifestsTemplate(values, job))
+    return []
+  const message = t`With an OCIRepository, Flux adds a digest to the image tag of this backup job. No node can pull that image, so no backup runs.`
+  const edit = buildManifestReplacementEdit(values, job.manifest, repairedManifest)
+  return [
+    attachFix(
+      buildPossibleFailureFinding('warning', message),
+      fix.safe(t`Correct the image tag of the job`, edit),
+    ),
+  ]
 }
 
 /** Reports an image that we do not know, because it may lack etcdctl. All images that we know have it. */

@@ -112,7 +112,7 @@ export const retentionRules: readonly Rule[] = [
       splitDottedPath('controlPlane.statefulSet'),
     ],
     title: 'Volumes remain after an uninstall',
-    why: 'A new virtual cluster with the same name and namespace reuses them, with the old data.',
+    why: 'A new virtual cluster with the same name and namespace reuses them. They are no backup: an uninstall can delete synced objects from them.',
     docs: [statefulSetSource],
     check: (context) =>
       listRetentionPolicies(context)

@@ -32,7 +32,7 @@ export const helmOperations: InstallerOperations = {
     t`If Helm 4 reports a conflict over .spec.replicas, the workload was scaled manually, paused or restored: add --force-conflicts.`,
   remove: ({ release: { name, namespace } }) => [
     {
-      text: t`Uninstall the release with Helm, which keeps the volumes.`,
+      text: t`Uninstall the release with Helm.`,
       commands: [buildShellCommand('helm uninstall', name, ['--namespace', namespace])],
     },
   ],

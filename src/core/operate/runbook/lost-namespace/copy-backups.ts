@@ -28,17 +28,12 @@ import {
   formatRcloneFolder,
   buildVolumeReaderCommands,
 } from '../stores/backup-job.ts'
-import {
-  buildCreateObjectCommand,
-  getWorkFilePath,
-  jsonVariableSlot,
-  runWithWorkFolder,
-  toJsonWordWithVariables,
-} from '../stores/procedure.ts'
+import { buildCreateObjectCommand, jsonVariableSlot, toJsonWordWithVariables } from '../stores/procedure.ts'
 import { buildPatchVolumeCommand, buildReadVolumeCommand } from '../stores/workload-volumes.ts'
 import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { buildEnsureNamespaceCommands } from './namespace.ts'
 import { buildFindVolumesCommand } from './surviving-volumes.ts'
+import { getWorkFilePath, runWithWorkFolder } from '../../../text/shell/backup-files.ts'
 
 // Copies all scheduled backups to the user's machine. Nothing of the release may exist at that point, not
 // even the service account of the job.

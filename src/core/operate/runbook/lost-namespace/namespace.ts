@@ -53,7 +53,11 @@ export function buildRecreateNamespaceBlocks(context: RunbookContext): readonly 
     ...lostObjects.map(({ help, requiredObject: { kind, name } }) => {
       const title = t`Create the ${kind} ${name}`
       if (help?.kind !== 'preparation') return runbookBlock.text(`${title}.`)
-      return runbookBlock.titledCommand(title, wrapRawShellText(help.text, { changeScope: 'cluster' }))
+      return runbookBlock.titledCommand(
+        title,
+        wrapRawShellText(help.text, { changeScope: 'cluster' }),
+        t`"already exists" is harmless: go on.`,
+      )
     }),
   ]
 }

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest'
 import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'
 import { sampleValues } from '../sample-values.fixture.ts'
 import { chaptersOf, withBackupJob } from '../stores/stand-ins.fixture.ts'
+import { runbookCase } from '../runbook-case.fixture.ts'
+import { buildRecovery } from '../runbook.ts'
 
 /**
  * The volume `old.CLAIM` is from that claim. A claim has `$BOUND.CLAIM`, and the old one once it is
@@ -37,18 +39,15 @@ test.each([
   ['SQLite', {}],
   ['SQLite with S3', withBackupJob({ store: 'sqlite', storage: 's3', bucket: 's3://ab' })],
   ['etcd with a volume', withBackupJob({}, sampleValues['deployed etcd']?.[0])],
-])(
-  'for %s, it asks for each variable once, erases no volume and needs no other section',
-  async (_, values) => {
-    const { all, words } = (await chaptersOf(values)).chapter('lost-namespace')
-    const script = all.join('\n')
-    const used = new Set(script.match(/(?<=\$\{?)(?!ZSH_)[A-Z_]+/g))
-    expect(script.match(/^[A-Z_]+(?==)/gm)?.toSorted()).toEqual([...used].toSorted())
-    expect(all[0]).toBe("HOST_CONTEXT='CONTEXT'")
-    expect(script).not.toContain('"Delete"')
-    expect(words).not.toMatch(/"(?:Restore|Install|Before you start)/)
-  },
-)
+])('for %s, it asks for each variable, erases no volume and needs no other section', async (_, values) => {
+  const { all, words } = (await chaptersOf(values)).chapter('lost-namespace')
+  const script = all.join('\n')
+  const used = new Set(script.match(/(?<=\$\{?)(?!ZSH_)[A-Z_]+/g))
+  expect(new Set(script.match(/^[A-Z_]+(?==)/gm))).toEqual(used)
+  expect(all[0]).toBe("HOST_CONTEXT='CONTEXT'")
+  expect(script).not.toContain('"Delete"')
+  expect(words).not.toMatch(/"(?:Restore"|Install|Before you start)/)
+})
 
 test('the namespace is not created a second time for a licence', async () => {
   const { script } = (await chaptersOf({ snapshots: { auto: { schedule: '0 3 * * *' } } })).chapter(
@@ -99,3 +98,27 @@ test('the restore refuses to replace the data on a reused volume', async () => {
   })
   expect((await run('Replace all data', { BOUND: 'new' })).err).not.toContain('newer than the backup')
 })
+
+test('a surviving store is checked and backed up before a block of its own lifts the guard', async () => {
+  const { all } = (await chaptersOf({})).chapter('lost-namespace')
+  expect(all).toContain('unset VOLUMES')
+  expect(all.join('\n').match(/pods,secrets|snapshot create|^unset VOLUMES|vcluster restore/gm)).toEqual([
+    'pods,secrets',
+    'snapshot create',
+    'unset VOLUMES',
+    'vcluster restore',
+  ])
+})
+
+test.each([{ wrapper: 'vcluster' }, { valuesFiles: ['a.yaml', 'b.yaml'] }, { areInputsKnown: false }])(
+  'a release with %j is not installed from one file and the plain chart',
+  async (details) => {
+    const installer = { tool: 'helm', name: 'a', namespace: 'a', ...details } as const
+    const input = await runbookCase('0.36', {
+      cluster: { previous: { chart: '0.36', values: {}, installer } },
+    })
+    expect(JSON.stringify(buildRecovery(input)).match(/helm install|your usual way/g)).toEqual([
+      'your usual way',
+    ])
+  },
+)

@@ -47,7 +47,7 @@ import { buildNotTerminatingCheck } from './namespace.ts'
 const volume = wordWithShellVariables('$volume')
 const claimRef = wordWithShellVariables('pvc/$claim')
 
-const listDataClaims = (context: RunbookContext): readonly string[] =>
+export const listDataClaims = (context: RunbookContext): readonly string[] =>
   context.deployedEtcd ? listMemberClaims(context.deployedEtcd) : listStoreClaims(context)
 
 const formatClaimTest = (field: string, texts: readonly string[]): string =>
@@ -64,24 +64,25 @@ export function buildFindVolumesCommand(
   return kubectlWithoutNamespace(context, 'get', 'pv', ['--output', `go-template=${template}`])
 }
 
-export function buildChooseVolumesBlocks(context: RunbookContext): readonly RunbookBlock[] {
-  const claims = listDataClaims(context).join(', ')
-  const listCommand = pipeCommands(
-    kubectlWithoutNamespace(context, 'get', 'pv', ['--sort-by', '.metadata.creationTimestamp']),
-    shellCode`awk -v ${`claims= ${context.config.release.namespace}/`} 'NR == 1 || index($0, claims)'`,
+export function buildListVolumesBlock(namespace: string, kubeContext?: string): RunbookBlock {
+  return runbookBlock.titledCommand(
+    t`List the volumes of the namespace`,
+    pipeCommands(
+      kubectlWithoutNamespace({ context: kubeContext }, 'get', 'pv', [
+        '--sort-by',
+        '.metadata.creationTimestamp',
+      ]),
+      shellCode`awk -v ${`claims= ${namespace}/`} 'NR == 1 || index($0, claims)'`,
+    ),
+    t`These volumes still exist, whether Released or Bound. Ignore those that AGE shows to be newer than the deletion. If a CLAIM has several older ones, the last is usually yours, and the others are from earlier installations. If none is listed, check the namespace and the context of kubectl.`,
   )
+}
+
+export function buildReserveVolumesBlocks(context: RunbookContext): readonly RunbookBlock[] {
   return [
-    runbookBlock.titledCommand(
-      t`List the volumes of the namespace`,
-      listCommand,
-      t`A Released volume still has its data. AGE counts from its creation: a volume from after the deletion is new, and one from before this virtual cluster is from an earlier one. If none is listed, go to the next step.`,
-    ),
-    runbookBlock.text(
-      t`Choose at most one volume for each CLAIM. The backing store is on ${claims}. If it has survived, choose it: it has the changes since the last backup.`,
-    ),
     runbookBlock.command(
       declarePlaceholderVariable('VOLUMES', 'NAMES'),
-      t`Replace NAMES with the names of these volumes, separated by spaces.`,
+      t`Replace NAMES with the names of these volumes, separated by spaces. Choose at most one for each CLAIM.`,
     ),
     runbookBlock.titledCommand(
       t`Reserve the chosen volumes`,

@@ -205,15 +205,23 @@ describe.each([
   })
 })
 
-test('the trial replaces the last one, starts the CronJob, and waits for it', async () => {
-  const { backUp } = await scheduled({})
-  expect(scratchMachine({}, storePrograms).run(backUp.commands.slice(0, 2).join('\n')).calls).toEqual([
-    expect.stringMatching(/get cronjob\/shop-backup .*lastSuccessfulTime/),
-    'kubectl delete job/shop-backup-trial --ignore-not-found --namespace=team',
-    'kubectl create job shop-backup-trial --from=cronjob/shop-backup --namespace=team',
-    expect.stringMatching(/wait job\/shop-backup-trial --for=condition=Complete --timeout=\d+m/),
-  ])
-})
+test.each([
+  ['Complete', true],
+  ['SuccessCriteriaMet', true],
+  ['FailureTarget', false],
+  ['', false],
+])(
+  'the trial replaces the last one and prints its log; with the condition %j, its success is %s',
+  async (condition, ok) => {
+    const { backUp } = await scheduled({})
+    const jobStandIn = `case "$*" in *.type*) echo ${condition} ;; logs*) echo denied; false ;; *) echo found ;; esac`
+    const result = scratchMachine({}, { kubectl: jobStandIn }).run(backUp.scriptOf('Run the backup job now'))
+    expect(result).toMatchObject({ ok, out: expect.stringContaining('denied') })
+    expect(result.calls.join('\n')).toMatch(
+      /delete job.*--from=cronjob\/shop-backup.*wait .*conditions\[0\]\.status/s,
+    )
+  },
+)
 
 test('on every chart, the job calls only the programs of its images', async () => {
   const programs = { etcdctl, rclone }

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { backupAppLabels } from '../../../chart/generators/backup-job.ts'
-import { buildBackupTrialCommands } from '../../../cluster/needs/backup-job.ts'
+import { buildBackupTrialScript, describeBackupTrialResult } from '../../../cluster/needs/backup-job.ts'
 import { readBackupJobSettings } from '../../../cluster/topology/host-manifests.ts'
 import { type Workload, readAsWorkload } from '../../../cluster/topology/workloads.ts'
 import {
@@ -21,13 +21,12 @@ import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import {
   buildBackupNamePrompt,
   backupToRestoreVariable,
-  runWithWorkFolder,
-  getWorkFilePath,
   buildTemporaryPod,
   type TemporaryPod,
   toJsonWordWithVariables,
 } from './procedure.ts'
 import { buildExecCommandForImage } from '../../../chart/facts/image-programs.ts'
+import { runWithWorkFolder, getWorkFilePath } from '../../../text/shell/backup-files.ts'
 
 // The runbook's instructions for scheduled backups, which a CronJob in the values takes: how to check them,
 // and how to download one.
@@ -63,7 +62,11 @@ export function buildScheduledBackupChecks(context: RunbookContext): readonly Ru
       kubectl(context, 'get', `cronjob/${cronJob.name}`, ['--output', columns]),
       t`SUCCEEDED should be later than STARTED. If it is not, look at the pods with the label app=${cronJob.podLabels['app'] ?? ''}.`,
     ),
-    runbookBlock.titledCommand(t`Run the backup job now`, buildBackupTrialCommands(context.config.release)),
+    runbookBlock.titledCommand(
+      t`Run the backup job now`,
+      buildBackupTrialScript(context.config.release),
+      describeBackupTrialResult(),
+    ),
     runbookBlock.text(t`For a backup on your own machine, continue below.`),
   ]
 }

@@ -19,16 +19,18 @@ import {
   type BackupProcedures,
   buildBackupNamePrompt,
   backupToRestoreVariable,
-  buildRenameToBackupCommands,
   formatBackupSafetyNote,
   requireNonEmptyBackup,
   buildManualRestoreBlocks,
   formatRestoreRetryNote,
   buildStartControlPlaneAfterRestore,
   buildStopControlPlaneForRestore,
+} from './procedure.ts'
+import {
+  buildRenameToBackupCommands,
   runWithWorkFolder,
   getWorkFilePath,
-} from './procedure.ts'
+} from '../../../text/shell/backup-files.ts'
 
 // The runbook's commands to back up and restore a virtual cluster whose backing store is an external
 // PostgreSQL or MySQL database. Each script keeps its intermediate files in a temporary work folder.
@@ -164,7 +166,7 @@ export const databaseProcedures: BackupProcedures = {
     const commands = [
       ...engine.buildDumpCommands(database),
       ...engine.buildUnpackAndVerifyCommands(dumpFile),
-      ...buildRenameToBackupCommands(context, dumpFile, engine.fileExtension),
+      ...buildRenameToBackupCommands(context.config.release.name, dumpFile, engine.fileExtension),
     ]
     return [
       buildUserPrompt(),

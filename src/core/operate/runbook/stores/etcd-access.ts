@@ -18,8 +18,13 @@ import {
   findSecretOfFile,
 } from '../runbook-context.ts'
 import { type CommandTarget, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
-import { createWorkFolder, removeWorkFolder, runWithWorkFolder, getWorkFilePath } from './procedure.ts'
 import { buildExecCommandForImage, listImagePrograms } from '../../../chart/facts/image-programs.ts'
+import {
+  createWorkFolder,
+  removeWorkFolder,
+  runWithWorkFolder,
+  getWorkFilePath,
+} from '../../../text/shell/backup-files.ts'
 
 // Builds etcdctl commands for the etcd of a virtual cluster, whether it is embedded in the control plane,
 // deployed by the chart, or external.

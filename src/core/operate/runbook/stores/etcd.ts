@@ -28,7 +28,6 @@ import {
   type BackupProcedures,
   buildBackupNamePrompt,
   backupToRestoreVariable,
-  buildRenameToBackupCommands,
   formatBackupSafetyNote,
   requireNonEmptyBackup,
   buildManualRestoreBlocks,
@@ -37,10 +36,13 @@ import {
   buildStartWorkloadCommands,
   buildStopControlPlaneForRestore,
   buildStopWorkloadCommands,
-  runWithWorkFolder,
-  getWorkFilePath,
 } from './procedure.ts'
 import { buildExecCommandForImage } from '../../../chart/facts/image-programs.ts'
+import {
+  buildRenameToBackupCommands,
+  runWithWorkFolder,
+  getWorkFilePath,
+} from '../../../text/shell/backup-files.ts'
 
 // The runbook's commands to back up and restore deployed or external etcd with etcdctl and etcdutl. Each
 // script keeps its intermediate files in a temporary work folder.
@@ -104,7 +106,7 @@ export function buildEtcdBackupBlocks(
       '5m',
     ]),
     buildTrialRestore(snapshotFile),
-    ...buildRenameToBackupCommands(access, snapshotFile, '.db'),
+    ...buildRenameToBackupCommands(access.config.release.name, snapshotFile, '.db'),
     ...saveValuesCommands,
   )
   return [

@@ -7,14 +7,12 @@ import {
   toInputFileArgument,
   redirectToFile,
   concatShellWords,
-  toOutputFileArgument,
   type ShellWord,
 } from '../../../text/shell/command.ts'
 import {
   assignShellVariable,
   declarePlaceholderVariable,
   isCommand,
-  buildExitTrap,
   buildShellAssertion,
   pipeCommands,
   buildFailFastSubshell,
@@ -23,10 +21,10 @@ import {
 import type { NamedWorkload, RunbookContext } from '../runbook-context.ts'
 import { type CommandTarget, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { buildRetainVolumesCommands } from './workload-volumes.ts'
+import { currentTimeWord, runWithWorkFolder } from '../../../text/shell/backup-files.ts'
 
 // The shell commands that the backup and restore procedures of all backing stores share. A `ShellWord` is one
-// argument of a shell command, which may contain variables. The "work folder" is a temporary folder for the
-// files of one procedure.
+// argument of a shell command, which may contain variables.
 
 /**
  * How the data of a store is saved and brought back. Either procedure can run again after an error or an
@@ -48,58 +46,10 @@ export interface BackupProcedures {
 // Two shell variables hold the name of a backup. The user sets the uppercase `$BACKUP` to choose the backup
 // to restore. A backup script sets the lowercase `$backup` to name the backup that it creates.
 export const backupToRestoreVariable = wordWithShellVariables('$BACKUP')
-export const newBackupVariable = wordWithShellVariables('$backup')
 
 export const buildBackupNamePrompt = (
   note = t`Replace NAME with the name that the backup printed.`,
 ): RunbookBlock => runbookBlock.command(declarePlaceholderVariable('BACKUP', 'NAME'), note)
-
-const currentTimeWord = wordWithShellVariables('$(date +%Y%m%d-%H%M%S)')
-
-/**
- * Sets `$backup` to the prefix, the current time, and the suffix. The time keeps the names of backups apart.
- */
-export function buildSetBackupNameCommand(prefix: ShellWord, suffix: ShellWord = ''): PrintedCommand {
-  const nameParts: ShellWord[] = [prefix, currentTimeWord]
-  if (suffix !== '') nameParts.push(suffix)
-  return assignShellVariable('backup', concatShellWords(...nameParts))
-}
-
-export const buildPrintBackupNameCommand = (label = 'Backup'): PrintedCommand =>
-  shellCode`echo ${wordWithShellVariables(`${label}: $backup`)}`
-
-/** Returns the path of a file in the work folder. */
-export const getWorkFilePath = (name: string): ShellWord => wordWithShellVariables(`$work/${name}`)
-
-/** The folder is in the current directory, so that moving a file out of it cannot fail half-way. */
-export const createWorkFolder = shellCode`work=$(mktemp -d ./work.XXXXXX)`
-export const removeWorkFolder = shellCode`rm -rf "$work"`
-
-/** Runs commands with a private work folder, which is removed afterwards. */
-export const runWithWorkFolder = (...commands: readonly PrintedCommand[]): PrintedCommand =>
-  buildFailFastSubshell(createWorkFolder, buildExitTrap(removeWorkFolder), ...commands)
-
-/**
- * Moves a verified file out of the work folder, and names it as a backup. This comes last, so that a failed
- * run leaves no file that could be mistaken for a backup.
- */
-export const buildRenameToBackupCommands = (
-  { config }: CommandTarget,
-  file: ShellWord,
-  extension: string,
-  label?: string,
-): readonly PrintedCommand[] => [
-  buildSetBackupNameCommand(`${config.release.name}-`, extension),
-  // If the name is taken, `mv -n` does nothing but may still succeed. The script would then print the older
-  // file as the new backup.
-  buildShellAssertion(
-    shellCode`test ! -e ${newBackupVariable}`,
-    'a backup of this name exists. Run the block again.',
-  ),
-  buildShellCommand('chmod', '600', file),
-  buildShellCommand('mv -n', toInputFileArgument(file), toOutputFileArgument(newBackupVariable)),
-  buildPrintBackupNameCommand(label),
-]
 
 /**
  * Saves the values of the release in a private file beside a backup, if the command that prints them

@@ -26,7 +26,11 @@ import {
   runbookBlock,
   buildGetIfExistsCommand,
 } from '../write.ts'
-import { buildRenameToBackupCommands, getWorkFilePath, runWithWorkFolder } from './procedure.ts'
+import { getWorkFilePath, runWithWorkFolder } from '../../../text/shell/backup-files.ts'
+import {
+  buildSaveCertificatesCommands,
+  describeSavedCertificates,
+} from '../../../cluster/needs/save-certificates.ts'
 
 // The commands that save the Secret with the certificates of a virtual cluster, and put it back after its
 // namespace was deleted or its release uninstalled. Kubeconfigs and tokens are only valid with its keys.
@@ -40,8 +44,10 @@ const detachPatch = JSON.stringify({ metadata: { ownerReferences: null, uid: nul
 export function buildSaveCertificatesBlock(context: RunbookContext): RunbookBlock {
   return runbookBlock.titledCommand(
     t`Save the certificates`,
-    runWithWorkFolder(...buildSaveCommands(context, '.certs.yaml', 'Certificates')),
-    t`Only you can read the file. Its keys give full access to the virtual cluster: keep it out of Git, and store it with the backup.`,
+    runWithWorkFolder(
+      ...buildSaveCertificatesCommands(context.config.release, { kubeContext: context.context }),
+    ),
+    describeSavedCertificates(),
   )
 }
 
@@ -77,22 +83,6 @@ export function buildPutCertificatesBackBlocks(context: RunbookContext): readonl
       kubectl(context, 'delete', 'pod', buildReleaseSelector(name)),
       t`If you scaled the control plane to 0, and it still has its data, scale it up again.`,
     ),
-  ]
-}
-
-function buildSaveCommands(
-  context: RunbookContext,
-  extension: string,
-  label: string,
-): readonly PrintedCommand[] {
-  const file = getWorkFilePath('current.yaml')
-  return [
-    buildReadSecretCommand(context, 'yaml', redirectToFile(file)),
-    buildShellAssertion(
-      buildShellCommand('grep -q', 'ca.key:', toInputFileArgument(file)),
-      'the Secret has no keys.',
-    ),
-    ...buildRenameToBackupCommands(context, file, extension, label),
   ]
 }
 
@@ -153,7 +143,11 @@ function buildWriteSecretCommands(context: RunbookContext): readonly PrintedComm
   const fileOption = ['--filename', toInputFileArgument(file)] as const
   const create = indentCommands([kubectl(context, 'create', fileOption)])
   const replace = indentCommands([
-    ...buildSaveCommands(context, '.replaced-certs.yaml', 'Replaced'),
+    ...buildSaveCertificatesCommands(context.config.release, {
+      extension: '.replaced-certs.yaml',
+      label: 'Replaced',
+      kubeContext: context.context,
+    }),
     kubectl(context, 'replace', fileOption),
   ])
   return [

@@ -16,12 +16,12 @@ import {
   buildRetryLoop,
 } from '../../../text/shell/compose.ts'
 import { type RunbookBlock, runbookBlock } from '../write.ts'
+import { backupToRestoreVariable } from './procedure.ts'
 import {
-  backupToRestoreVariable,
   buildSetBackupNameCommand,
   newBackupVariable,
   buildPrintBackupNameCommand,
-} from './procedure.ts'
+} from '../../../text/shell/backup-files.ts'
 
 // The commands that take a snapshot with the vCluster CLI, and check that one exists. They serve both virtual
 // clusters on a host cluster and Standalone.

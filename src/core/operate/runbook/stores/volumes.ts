@@ -16,8 +16,6 @@ import {
   buildBackupNamePrompt,
   jsonVariableSlot,
   toJsonWordWithVariables,
-  buildSetBackupNameCommand,
-  buildPrintBackupNameCommand,
   buildManualRestoreBlocks,
   buildReadRestoreStateCommand,
   unfinishedRestoreMessage,
@@ -29,6 +27,7 @@ import {
   buildStopWorkloadCommands,
   buildCreateObjectCommand,
 } from './procedure.ts'
+import { buildSetBackupNameCommand, buildPrintBackupNameCommand } from '../../../text/shell/backup-files.ts'
 
 // The runbook's commands to back up and restore with VolumeSnapshots. They are for a backing store on volume
 // claims that `vcluster snapshot` cannot save. Source: Kubernetes documentation, "Volume Snapshots".

@@ -1,0 +1,125 @@
+import { useId } from 'react'
+import {
+  type Config,
+  installerTraitsById,
+  isReleaseNameAssumed,
+  parseDnsLabel,
+  resolveInstaller,
+} from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import { Button, ButtonLink } from '../../ui/Button.tsx'
+import { TextInput } from '../../ui/Field.tsx'
+import { Panel } from '../../ui/Panel.tsx'
+import { type LostCluster, setLostCluster, updateRecovery, useRecovery } from '../base/routing/recovery.ts'
+import type { WizardState } from '../base/state/wizard-state.ts'
+import { enterValuesAgain, hashInstallation, leaveForForm, type ValuesStatus } from './lost-values.ts'
+import styles from './Recovery.module.css'
+import { summariseStep } from '../../wizard/steps/summaries.ts'
+
+// The two questions that come before the steps of a recovery: which cluster is lost, and with which values.
+
+export function LostClusterQuestion({ config }: { readonly config: Config }): React.JSX.Element {
+  const lost = useRecovery()
+  const { name, namespace } = config.release
+  const isOtherClusterOpen =
+    !isReleaseNameAssumed(config) && (name !== lost.name || namespace !== lost.namespace)
+  return (
+    <Panel className={styles['question']}>
+      <h2>{t`Which virtual cluster is lost?`}</h2>
+      <div className={styles['names']}>
+        <NameField field="name" label={t`Name`} />
+        <NameField field="namespace" label={t`Namespace`} />
+      </div>
+      {isOtherClusterOpen && (
+        <p className={styles['row']}>
+          {t`The open values are for ${name} in ${namespace}.`}
+          <Button
+            size="small"
+            onClick={() => setLostCluster({ name, namespace })}
+          >{t`Recover that cluster`}</Button>
+        </p>
+      )}
+    </Panel>
+  )
+}
+
+function NameField({
+  field,
+  label,
+}: {
+  readonly field: keyof LostCluster
+  readonly label: string
+}): React.JSX.Element {
+  const id = useId()
+  const text = useRecovery((answers) => answers[field])
+  const parsed = parseDnsLabel(text)
+  const error = parsed.ok || text === '' ? '' : parsed.reason
+  return (
+    <div>
+      <label htmlFor={id}>{label}</label>
+      <TextInput
+        id={id}
+        mono
+        value={text}
+        invalid={error !== ''}
+        aria-describedby={`${id}-error`}
+        onChange={({ target }) => setLostCluster({ [field]: target.value.trim() })}
+      />
+      <small id={`${id}-error`}>{error}</small>
+    </div>
+  )
+}
+
+interface ValuesQuestionProps {
+  readonly state: WizardState
+  readonly status: ValuesStatus
+}
+
+export function ValuesQuestion({ state, status }: ValuesQuestionProps): React.JSX.Element {
+  const { name, namespace } = useRecovery()
+  const hasNames = parseDnsLabel(name).ok && parseDnsLabel(namespace).ok
+  const { title: installerTitle } = installerTraitsById[resolveInstaller(state.config).tool]
+  const needsConfirmation = status === 'unconfirmed' || status === 'confirmed'
+  return (
+    <Panel className={styles['question']}>
+      <h2>{t`Which values did it have?`}</h2>
+      <p>
+        {status === 'missing'
+          ? t`You need them to reserve volumes, install and restore. Take them from Git, or from the file NAME-TIME.values.yaml of a backup. Otherwise, fill in the name and the namespace, and enter the values again.`
+          : t`The open values install vCluster ${state.catalog.chartVersion} with ${installerTitle}.`}
+      </p>
+      {status !== 'missing' && (
+        <p>
+          {t`Backing store`}: {summariseStep('backing-store', state.view, state.config)}
+        </p>
+      )}
+      <div className={styles['row']}>
+        <ButtonLink
+          href="#open"
+          {...(status === 'missing' && { variant: 'primary' })}
+        >{t`Open your values file`}</ButtonLink>
+        {status === 'missing' && (
+          <Button
+            disabled={!hasNames}
+            onClick={() => enterValuesAgain({ name, namespace })}
+          >{t`Enter them again`}</Button>
+        )}
+        {status !== 'missing' && (
+          <Button onClick={() => leaveForForm('install')}>{t`Review and download them`}</Button>
+        )}
+      </div>
+      {needsConfirmation && (
+        <label className={styles['check']}>
+          <input
+            type="checkbox"
+            checked={status === 'confirmed'}
+            onChange={({ target }) =>
+              updateRecovery({ confirmedHash: target.checked ? hashInstallation(state) : '' })
+            }
+          />
+          {t`The lost cluster had this version and these values`}
+        </label>
+      )}
+    </Panel>
+  )
+}
