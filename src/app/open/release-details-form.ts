@@ -46,10 +46,16 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
   const { imported } = parsedImport
   const prefilledFields = useMemo(() => readFieldsFromComments(imported), [imported])
   const { awaits, name, namespace } = useRecovery()
+  // An invalid name in a hidden field would block the form.
+  const areLostNamesValid = [name, namespace].every((text) => !findFirstIssue(optionalNameSchema, text))
   const schema = createFormSchema(imported)
   const { control, register, handleSubmit, formState } = useForm({
     resolver: createSchemaResolver(schema),
-    values: { ...emptyFields, ...(awaits === 'file' && { name, namespace }), ...prefilledFields },
+    values: {
+      ...emptyFields,
+      ...(awaits === 'file' && areLostNamesValid && { name, namespace }),
+      ...prefilledFields,
+    },
     resetOptions: { keepDirtyValues: true, keepIsSubmitted: true },
   })
   const fields = { ...emptyFields, ...useWatch({ control }) }

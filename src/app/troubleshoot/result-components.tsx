@@ -35,7 +35,8 @@ export const BackButton = (): React.JSX.Element => (
 /** Passes on only typed or pasted names: the open values may be those of another cluster. */
 export function RecoveryButton(): React.JSX.Element {
   const { knownMessage, enteredNames, text } = useDiagnosisState()
-  const keepIfPasted = (name?: string | null): string => (name && text.includes(name) ? name : '')
+  const keepIfPasted = (name?: string | null): string =>
+    name && text.split(/[^\w-]+/).includes(name) ? name : ''
   const startRecovery = (): void =>
     openRecovery({
       name: keepIfPasted(knownMessage?.about.cluster),

@@ -233,6 +233,17 @@ test('a step that depends on the backing store leads to its chapter of the runbo
   await waitFor(() => expect(document.activeElement?.tagName).toBe('H2'))
 })
 
+test('the recovery takes its names from the error, and none from the open values', async () => {
+  const { user } = await openBroken({
+    ...withValues({}),
+    release: { name: 'pay', namespace: 'team', isUpgrade: true },
+  })
+  await user.paste('Error from server (NotFound): namespaces "payments" not found')
+  await user.click(await screen.findByRole('button', { name: 'Start the recovery' }))
+  await screen.findByDisplayValue('payments')
+  expect(screen.getByLabelText('Name')).toHaveProperty('value', '')
+})
+
 const needsLicense = "you are trying to use a vCluster pro feature 'embedded-etcd'"
 
 const pageText = (): string => screen.getByRole('main').textContent

@@ -19,6 +19,8 @@ const options = {
   address: { type: 'string', default: 'localhost' },
   previous: { type: 'boolean', short: 'p' },
   tail: { type: 'string' },
+  'all-containers': { type: 'boolean' },
+  'ignore-errors': { type: 'boolean' },
   // These change nothing here.
   quiet: { type: 'boolean', short: 'q' },
   retries: { type: 'string' },
@@ -42,6 +44,16 @@ async function printLog(call: Call, target: string, isPrevious = false, tail = '
   process.stdout.write(lines.slice(-Number(tail)).join(''))
 }
 
+async function printAllLogs(call: Call, target: string, ignoresErrors = false) {
+  const { spec } = await findPod(call, target)
+  for (const { name } of [...(spec.initContainers ?? []), ...spec.containers]) {
+    await printLog({ ...call, container: name }, target).catch((error: unknown) => {
+      if (!ignoresErrors) throw error
+      console.log(`error: ${messageOf(error)}`)
+    })
+  }
+}
+
 function main(): Promise<void> {
   const settings = readFileSync(join(process.env['SHIM_FOLDER'] ?? '', 'settings.json'), 'utf8')
   const { lab, kubeletFolder } = JSON.parse(settings) as ShimSettings
@@ -53,6 +65,7 @@ function main(): Promise<void> {
   if (verb === 'exec') return exec(call, words, values.stdin)
   if (verb === 'cp') return copy(call, first, second)
   if (verb === 'port-forward') return forwardPorts(call, words, values.address)
+  if (verb === 'logs' && values['all-containers']) return printAllLogs(call, first, values['ignore-errors'])
   if (verb === 'logs') return printLog(call, first, values.previous, values.tail)
   throw new Error(`the rehearsal does not play kubectl ${verb}`)
 }

@@ -79,7 +79,7 @@ async function tryBackupAndRemove(stage: Stage): Promise<void> {
   const before = await followBlocks(terminal, [trial, trial, prompt, stop, stop])
   if (before.failure) throw new Error(`the trial or the stop failed with ${before.failure}`)
   const { status, output } = await terminal.paste(trial)
-  if (status === 0 || !output.includes('has not succeeded'))
+  if (status === 0 || !/created\s+\S.*"store" has no log.*has not succeeded/s.test(output))
     throw new Error(`a failed trial printed ${output}`)
   const { failure } = await followBlocks(terminal, removal)
   if (failure) throw new Error(`the removal failed with ${failure}`)

@@ -30,7 +30,7 @@ import { type Runbook, type RunbookSection, type SectionWriter, runbookBlock } f
 import { describeEngineLimit } from '../../text/go/helm-error.ts'
 
 export { type RunbookBlock, type Runbook, type RunbookSection, runbookBlock } from './write.ts'
-export { getRecoveryTitle, type RecoveryPart, type StoreOutcome } from './lost-namespace/sequence.ts'
+export { getRecoveryTitle, type RecoveryPart } from './lost-namespace/sequence.ts'
 export { buildListVolumesBlock } from './lost-namespace/surviving-volumes.ts'
 export { type RunbookInput } from './runbook-context.ts'
 export { escapeMarkdownText, formatRunbookMarkdown, formatMarkdownTableRow } from './markdown.ts'

@@ -122,3 +122,10 @@ test.each([{ wrapper: 'vcluster' }, { valuesFiles: ['a.yaml', 'b.yaml'] }, { are
     ])
   },
 )
+
+test('with synced PersistentVolumes, a Pending claim is recreated, because reserving again cannot help', async () => {
+  const { words } = (
+    await chaptersOf({ sync: { toHost: { persistentVolumes: { enabled: true } } } })
+  ).chapter('lost-namespace')
+  expect(words).toContain('recreate the claim without volumeName')
+})

@@ -32,7 +32,7 @@ import { getConfiguredInstaller } from '../../../exchange/installers/tools.ts'
 // what is lost was measured with vCluster 0.37.0-rc.1.
 
 /** An incomplete store has survived, but lacks objects that only a backup has. */
-export type StoreOutcome = 'lost' | 'survived' | 'incomplete'
+type StoreOutcome = 'lost' | 'survived' | 'incomplete'
 
 export interface RecoveryPart {
   readonly blocks: readonly RunbookBlock[]
