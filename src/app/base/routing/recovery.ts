@@ -34,11 +34,13 @@ export function updateRecovery(answers: Partial<RecoveryAnswers>): void {
 
 export const setLostCluster = (names: Partial<LostCluster>): void => updateRecovery({ ...names, outcome: '' })
 
+/** Checks whether each of the names is empty, or that of the cluster. */
+const fitsCluster = ({ name, namespace }: LostCluster, cluster: Partial<LostCluster>): boolean =>
+  ['', cluster.name].includes(name) && ['', cluster.namespace].includes(namespace)
+
 /** Keeps the earlier answers, unless the names contradict them. */
 export function openRecovery({ name = '', namespace = '' }: Partial<LostCluster> = {}): void {
-  const known = useRecovery.getState()
-  const isSameCluster = ['', known.name].includes(name) && ['', known.namespace].includes(namespace)
-  if (!isSameCluster) setLostCluster({ name, namespace })
+  if (!fitsCluster({ name, namespace }, useRecovery.getState())) setLostCluster({ name, namespace })
   navigate('recovery')
 }
 
@@ -49,7 +51,6 @@ export function showOpenedValues(): void {
   const { awaits, name, namespace } = useRecovery.getState()
   if (awaits !== 'file') return navigate('start')
   const stated = pickStatedReleaseFields(getWizardState().config)
-  const fitsAnswers = ['', stated.name].includes(name) && ['', stated.namespace].includes(namespace)
-  setLostCluster(fitsAnswers ? stated : {})
+  setLostCluster(fitsCluster({ name, namespace }, stated) ? stated : {})
   navigate('recovery')
 }

@@ -65,12 +65,8 @@ const driverRows: readonly (StorageDriver & { readonly names: string })[] = [
   {
     provides: 'cloud-disk',
     names: `volume.csi.bizflycloud.vn cinder.csi.openstack.org vpc.block.csi.ibm.io csi.proxmox.sinextra.dev
-      blockvolume.csi.oraclecloud.com disk.csi.qingcloud.com yandex.csi.flant.com disk.csi.everest.io`,
-  },
-  {
-    provides: 'cloud-disk',
-    names:
-      'dobs.csi.digitalocean.com csi.exoscale.com csi.hetzner.cloud linodebs.csi.linode.com csi.scaleway.com',
+      blockvolume.csi.oraclecloud.com disk.csi.qingcloud.com yandex.csi.flant.com disk.csi.everest.io
+      dobs.csi.digitalocean.com csi.exoscale.com csi.hetzner.cloud linodebs.csi.linode.com csi.scaleway.com`,
   },
   // aws-ebs-csi-driver docs/parameters.md.
   {
