@@ -43,6 +43,7 @@ const layers: readonly {
     packages: [],
     why: 'facts are plain data, to which listed releases add their dates',
   },
+  { folder: 'core/chart/legacy', may: [], packages: [], why: 'the keys of old charts are plain tables' },
   {
     folder: 'core/chart/generators',
     may: [],
@@ -244,7 +245,7 @@ const layers: readonly {
   },
   {
     folder: 'core/text/paste',
-    may: ['core/text/values', 'core/chart/catalog'],
+    may: ['core/text/values', 'core/text/go', 'core/chart/catalog'],
     packages: [],
     why: 'pasted text is cleaned up before it is parsed',
   },
@@ -256,7 +257,7 @@ const layers: readonly {
   },
   {
     folder: 'core/exchange/import',
-    may: ['core/chart/releases', 'core/chart/catalog'],
+    may: ['core/chart/releases', 'core/chart/catalog', 'core/chart/legacy'],
     packages: ['js-yaml', 'fflate', '@noble/hashes'],
     why: 'an import converts text to values, and checks nothing',
   },
@@ -450,6 +451,8 @@ const entryPoints = new Set([
   'core/index.ts',
   'core/derive.ts',
   'core/warm-up.ts',
+  'core/chart/legacy/row.ts',
+  'core/chart/legacy/rows.ts',
   'core/chart/load-version.ts',
   'core/chart/releases/chart-source.ts',
   'core/chart/releases/listed-chart.ts',
@@ -479,6 +482,7 @@ const entryPoints = new Set([
   'core/operate/runbook/markdown.ts',
   'core/operate/plan/plan.ts',
   'core/operate/runbook/runbook.ts',
+  'core/text/markdown.ts',
   'core/text/shell/excerpt.ts',
   'diagnosis/index.ts',
   'core/chart/origins/index.ts',

@@ -3,7 +3,6 @@ import {
   importFileText,
   type ImportedRelease,
   type ImportFailure,
-  type LegacyDistro,
 } from '../core/exchange/import/index.ts'
 import {
   formatChartVersion,
@@ -26,6 +25,7 @@ import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import { readPathOrText } from './input/read-input.ts'
 import { dropMissingChartVersion } from './input/import-values.ts'
+import type { LegacyDistro } from '../core/chart/legacy/row.ts'
 
 // The command `convert`. It extracts the values from almost any file that installs vCluster, and prints them
 // as a values file for a target chart version.

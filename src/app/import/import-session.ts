@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { ImportedRelease, ImportFailure, LegacyDistro } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease, ImportFailure } from '../../core/exchange/import/index.ts'
 import { dumpYamlFragment } from '../../core/index.ts'
 import type { NamedFile, ImportedCluster } from '../../repositories/index.ts'
 import { navigate } from '../base/routing/route.ts'
@@ -11,6 +11,7 @@ import type { ParsedImport } from './open-release.ts'
 import { showClusters } from './show-clusters.ts'
 import { loadChartList } from '../base/loading/site-charts.ts'
 import { warnAboutDamagedFiles } from '../base/text/damaged-line-ends.ts'
+import type { LegacyDistro } from '../../core/chart/legacy/row.ts'
 
 // The state of the view "Open existing": the text that the user pasted or dropped, the result of parsing it,
 // and the user's answers to what the text leaves open. To "open" a release means to load its values into the

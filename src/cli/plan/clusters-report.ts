@@ -14,7 +14,6 @@ import {
   describeRunningState,
   groupBySharedVersion,
 } from '../../repositories/index.ts'
-import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
 import { createCliDeriveOptions } from '../command.ts'
 import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { toClustersAssessmentJson } from './clusters-json.ts'
@@ -22,6 +21,7 @@ import { mergeClusterSentences } from './cluster-sentences.ts'
 import type { planFormats } from './options.ts'
 import { describeRejection } from '../describe-rejection.ts'
 import { describeMissingPackages } from './missing-packages.ts'
+import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/text/markdown.ts'
 
 // The report of `plan FOLDER`: a table of all virtual clusters with their next safe upgrade, and sentences
 // below it. This file has the text and Markdown formats.

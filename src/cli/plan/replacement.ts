@@ -1,5 +1,4 @@
 import { releaseReplacedEffect } from '../../core/cluster/changes/index.ts'
-import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
 import {
   type ReleaseIdentity,
   type IdentityChange,
@@ -13,6 +12,7 @@ import { toPrintableLine } from '../safe-text.ts'
 import { toEffectJson, type PlanJson } from './json.ts'
 import type { LoadedChange } from './load-change.ts'
 import type { PlanSide } from './sides.ts'
+import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/text/markdown.ts'
 
 // A release is identified by its name, its namespace and the object that installs it. If a change alters one
 // of these, the installer removes the old virtual cluster and creates a new one. `plan` reports that instead

@@ -7,7 +7,6 @@ import {
 } from '../../core/cluster/changes/index.ts'
 import { formatPath, isOnlyForNewClusters } from '../../core/index.ts'
 import type { PlanReportWarning, PlanStep } from '../../core/operate/plan/plan.ts'
-import { escapeMarkdownText } from '../../core/operate/runbook/runbook.ts'
 import {
   formatPullRequestComment,
   describeUncheckedField,
@@ -24,6 +23,7 @@ import { formatColumns, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import type { ChangeDetails } from './change.ts'
 import { formatReplacement } from './replacement.ts'
 import { describeVersionsFromComments } from './header-comments.ts'
+import { escapeMarkdownText } from '../../core/text/markdown.ts'
 
 // Formats the result of `plan` for one change: the changed settings with their effects, what was not checked,
 // and the numbered steps.

@@ -1,6 +1,5 @@
 import { type ChangeEffect, type ChangedValueRow, summariseEffect } from '../../core/cluster/changes/index.ts'
 import { formatPath } from '../../core/index.ts'
-import { formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
 import {
   type ClusterDifference,
   describeInstallerChange,
@@ -15,6 +14,7 @@ import { toEffectJson, toInstallerReportJson } from './json.ts'
 import { mergeClusterSentences } from './cluster-sentences.ts'
 import type { planFormats } from './options.ts'
 import { describeRejection } from '../describe-rejection.ts'
+import { formatMarkdownTableRow } from '../../core/text/markdown.ts'
 
 // Formats the report of `plan --from FOLDER --to FOLDER` as text, Markdown or JSON. It lists the virtual
 // clusters that a change of a repository affects, and the gaps: the parts that cannot be evaluated.

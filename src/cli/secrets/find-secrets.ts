@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../core/index.ts'
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
-import { escapeMarkdownText } from '../../core/operate/runbook/markdown.ts'
+import { escapeMarkdownText } from '../../core/text/markdown.ts'
 
 // The command line removes the secrets of its inputs from everything that it prints. This file finds those
 // secrets, and lists the forms in which they could appear in the output.

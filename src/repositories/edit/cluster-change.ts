@@ -1,5 +1,4 @@
 import { describeVersionFromHeader } from '../../core/exchange/import/index.ts'
-import { escapeMarkdownText } from '../../core/operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import { restoreStoredText, describeOtherChangedReleases, listManualInstructions } from './describe-edits.ts'
 import { findVersionLine } from './line-edits.ts'
@@ -17,6 +16,7 @@ import type { NamedFile } from '../trace/files/identify.ts'
 import type { AssessedCluster } from '../assess/assess-clusters.ts'
 import { hasNoInstaller } from '../assess/running-blockers.ts'
 import type { PlannedChange } from './report/describe-change.ts'
+import { escapeMarkdownText } from '../../core/text/markdown.ts'
 
 // Computes how the user's files change when virtual clusters get their next upgrade, and describes such an
 // upgrade for a pull request.

@@ -1,5 +1,4 @@
 import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch'
-import { legacyKeyRenames } from '../../core/exchange/import/index.ts'
 import { type Catalog, type JsonObject, memoizePerObject } from '../../core/index.ts'
 import { computeSearchEntryWeight } from './entry-weight.ts'
 import { splitCamelCaseWords, toSingular } from './query.ts'
@@ -12,6 +11,7 @@ import {
   type SearchEntry,
 } from './search-entries.ts'
 import { joinDocumentationTerms, synonymsByPath } from './synonyms.ts'
+import { legacyKeyRenames } from '../../core/chart/legacy/rows.ts'
 
 // Builds the full-text index of the settings with the library MiniSearch, and looks up words in it. An entry
 // of the index is a setting, a section, or a guide such as a chapter of the runbook. A "field" here is one of

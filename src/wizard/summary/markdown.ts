@@ -1,6 +1,6 @@
-import { formatCodeBlock, escapeMarkdownText } from '../../core/operate/runbook/markdown.ts'
 import type { SummaryRow } from './row.ts'
 import { type ConfigSummary, groupSummaryRows } from './summarise.ts'
+import { escapeMarkdownText, formatCodeBlock } from '../../core/text/markdown.ts'
 
 // Formats the summary of a config as Markdown, for a ticket or a pull request.
 

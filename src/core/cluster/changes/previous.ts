@@ -1,5 +1,4 @@
 import type { InstallerDetails, RunningReleaseState, Release } from '../../config.ts'
-import type { ImportedRelease } from '../../exchange/import/index.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import { buildDefaultInstaller } from '../assumptions/assume.ts'
 import { toMinor } from '../../text/formats/minor.ts'
@@ -8,8 +7,20 @@ import { toMinor } from '../../text/formats/minor.ts'
 // was read out of the user's text or files.
 
 /** The fields of an imported release that this file needs. */
-type ImportedFields = Pick<ImportedRelease, 'values' | 'exactChartVersion' | 'installer'> &
-  Partial<Pick<ImportedRelease, 'file' | 'wrapperKey' | 'hasUnknownInputs'>>
+interface ImportedFields {
+  readonly values: RunningReleaseState['values']
+  readonly exactChartVersion: string | null
+  readonly installer: ImportedInstaller | null
+  readonly file?: string | null
+  readonly wrapperKey?: string | undefined
+  readonly hasUnknownInputs?: true | undefined
+}
+
+interface ImportedInstaller extends Partial<InstallerDetails> {
+  readonly tool: InstallerId
+  readonly isProtected?: true | undefined
+  readonly tracksDigest?: boolean | undefined
+}
 
 type Writable<T> = { -readonly [Key in keyof T]: T[Key] }
 
@@ -60,7 +71,7 @@ function buildInstallerDetails(
 }
 
 /** The config is stored in shared links and saved drafts, whose format has no place for these two fields. */
-function omitUnstorableFields(installer: NonNullable<ImportedRelease['installer']>) {
+function omitUnstorableFields(installer: ImportedInstaller) {
   const { isProtected: _isProtected, tracksDigest: _tracksDigest, ...storableFields } = installer
   return storableFields
 }

@@ -11,7 +11,7 @@ import {
 } from './reduce-to-overrides.ts'
 import { extractNestedText } from './embedded-text.ts'
 import type { FoundRelease } from './found-release.ts'
-import { repairYamlForHelm } from './helm-yaml-repair.ts'
+import { repairYamlForHelm } from '../../text/paste/helm-yaml-repair.ts'
 import { readHelmOutput } from './helm-output/helm-output.ts'
 import { buildImportedRelease, type RepairedInput, type VclusterInText } from './imported-release.ts'
 import { convertLegacyRelease } from './legacy/convert-release.ts'

@@ -14,7 +14,7 @@ import {
 } from './versions/chart-version-in-text.ts'
 import type { ImportedOverrides } from './reduce-to-overrides.ts'
 import type { FoundRelease } from './found-release.ts'
-import { repairYamlForSaving } from './helm-yaml-repair.ts'
+import { repairYamlForSaving } from '../../text/paste/helm-yaml-repair.ts'
 import { createImportedValuesLocator, createSpellingLookup } from './locate-values.ts'
 import { listCompatibleMinors, parseChartMinor } from './versions/minors.ts'
 import { readSecretContents } from './objects/references.ts'

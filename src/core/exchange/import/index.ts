@@ -27,7 +27,6 @@ export {
 } from './versions/header-version.ts'
 export { findTargetAndCompatibleMinors } from './versions/minors.ts'
 export { migrateSettingsToTargetMinor } from './versions/move-settings.ts'
-export { legacyKeyRenames } from './legacy/legacy-format.ts'
 export { updateInstallerFile, type UpdatedInstallerFile } from './write-back/rewrite.ts'
 export {
   createMissingValuesNote,
@@ -38,7 +37,6 @@ export {
   type ImportNoteKind,
   type ImportOptions,
   type ImportResult,
-  type LegacyDistro,
   type ValueLocator,
 } from './result.ts'
 export { createJsonFieldReader } from './objects/object-fields.ts'

@@ -2,7 +2,7 @@ import type { Path } from '../../text/json.ts'
 import { type Locator, createYamlLocator } from '../../text/values/locate.ts'
 import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../../text/values/scalar-spelling.ts'
 import type { TextOrigin } from './embedded-text.ts'
-import { legacyKeyRenames } from './legacy/legacy-format.ts'
+import { legacyKeyRenames } from '../../chart/legacy/rows.ts'
 
 // Finds the line and column of an imported setting in the text that the user pasted, so that findings can
 // point to it. If a path is not in the text, a locator returns the span of its nearest ancestor. For `a.b.c`

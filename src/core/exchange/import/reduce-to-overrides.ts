@@ -10,11 +10,11 @@ import { listCompatibleMinors, findBestMatchingChart } from './versions/minors.t
 import {
   type ImportedRelease,
   type ImportNote,
-  type LegacyDistro,
   createCautionNote,
   createMissingValuesNote,
 } from './result.ts'
 import { formatChartVersion } from '../../text/formats/minor.ts'
+import type { LegacyDistro } from '../../chart/legacy/row.ts'
 
 // Reduces imported values to overrides (the values that differ from the chart defaults) and picks the chart
 // version for them. It handles the values format since chart 0.20; the folder `legacy` converts the earlier

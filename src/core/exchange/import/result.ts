@@ -8,6 +8,7 @@ import { createYamlError } from '../../text/values/yaml.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import type { TextOrigin } from './embedded-text.ts'
 import type { HclBody } from './terraform/hcl.ts'
+import type { LegacyDistro } from '../../chart/legacy/row.ts'
 
 // The types that the import takes and returns, and the constructors of its failures and notes. The import
 // reads the values of a virtual cluster from a text, such as a values file, a HelmRelease or a shell script.
@@ -83,9 +84,6 @@ export type ImportKind =
   | 'platform' // An object of vCluster Platform.
   | 'config-secret' // The Secret in which the chart stores the configuration of vCluster.
   | 'config-text' // Only the `config.yaml` of that Secret, in base64.
-
-/** The charts before 0.20, one per distribution. */
-export type LegacyDistro = 'k3s' | 'k8s' | 'k0s' | 'eks'
 
 /**
  * What an import note says about a part of the text:

@@ -9,7 +9,7 @@ import { matchShape, type Shape, type ShapeMatch } from '../../text/paste/shape.
 import { parseTolerantly } from '../../text/values/syntax/tolerant-reader.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { getYamlErrorReason, parseYaml } from '../../text/values/yaml.ts'
-import { repairYamlForHelm } from '../import/helm-yaml-repair.ts'
+import { repairYamlForHelm } from '../../text/paste/helm-yaml-repair.ts'
 import { parseValuesDocumentCached } from '../../text/values/read-document.ts'
 import { findRepeatedKeys, findSourceLine } from '../../text/values/syntax/nodes.ts'
 import { memoizePerObject } from '../../text/memoize-per-object.ts'

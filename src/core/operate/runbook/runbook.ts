@@ -33,7 +33,7 @@ export { type RunbookBlock, type Runbook, type RunbookSection, runbookBlock } fr
 export { getRecoveryTitle, type RecoveryPart } from './lost-namespace/sequence.ts'
 export { buildListVolumesBlock } from './lost-namespace/surviving-volumes.ts'
 export { type RunbookInput } from './runbook-context.ts'
-export { escapeMarkdownText, formatRunbookMarkdown, formatMarkdownTableRow } from './markdown.ts'
+export { formatRunbookMarkdown } from './markdown.ts'
 
 // A runbook has the commands to install, back up, upgrade and repair one virtual cluster. This file puts its
 // sections together.

@@ -5,11 +5,7 @@ import {
   buildChangeRows,
   describeUncheckedVersions,
 } from '../../../core/cluster/changes/index.ts'
-import {
-  escapeMarkdownText,
-  formatRunbookMarkdown,
-  formatMarkdownTableRow,
-} from '../../../core/operate/runbook/markdown.ts'
+import { formatRunbookMarkdown } from '../../../core/operate/runbook/markdown.ts'
 import { PrivateTextRedactor } from '../../../core/cluster/secrets/index.ts'
 import type { ImportedRelease } from '../../../core/exchange/import/index.ts'
 import { redactTextAndCopies } from '../../../core/exchange/share/index.ts'
@@ -26,6 +22,7 @@ import {
   describeUncheckedField,
   getUncheckedFieldsTitle,
 } from '../../fields/installer-report.ts'
+import { escapeMarkdownText, formatMarkdownTableRow } from '../../../core/text/markdown.ts'
 
 // Formats a change of a virtual cluster as a comment for a pull request: its effects, the diff of its files
 // and the plan.

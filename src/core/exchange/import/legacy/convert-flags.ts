@@ -3,7 +3,7 @@ import { asList, type Json, type JsonObject, type Path } from '../../../text/jso
 import { getAtPath } from '../../../text/values/tree.ts'
 import type { ConversionDraft } from './draft.ts'
 import { flagRows, type FlagRow } from './flag-rows.ts'
-import { legacyConversions } from './row.ts'
+import { legacyConversions } from '../../../chart/legacy/row.ts'
 
 // Before chart 0.20, many features were set with command-line flags in `syncer.extraArgs`. This file converts
 // those flags to settings. The table `flagRows` has a row for each flag that says which settings replace it.

@@ -4,13 +4,12 @@ import { type KnownSettingsTree, loadKnownSettingsTree } from '../../../chart/ca
 import { findChildForSegment } from '../../../text/values/pattern-tree.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { isSameJson, getAtPath, setAtPath } from '../../../text/values/tree.ts'
-import type { LegacyDistro } from '../result.ts'
 import { convertWholeLegacyFile, type ConvertedValues } from './convert-legacy.ts'
 import { listPossibleDistros } from './legacy-format.ts'
 import defaults from './defaults.json' with { type: 'json' }
 import { flagRows } from './flag-rows.ts'
-import { legacyConversions } from './row.ts'
-import { legacyKeyMappings } from './rows.ts'
+import { legacyConversions, type LegacyDistro } from '../../../chart/legacy/row.ts'
+import { legacyKeyMappings } from '../../../chart/legacy/rows.ts'
 
 async function convert(old: JsonObject, distro: LegacyDistro, minor: string): Promise<ConvertedValues> {
   const [catalog, tree] = await Promise.all([loadCatalog(minor), loadKnownSettingsTree()])

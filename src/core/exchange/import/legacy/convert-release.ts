@@ -8,10 +8,11 @@ import { getAtPath } from '../../../text/values/tree.ts'
 import type { ImportedOverrides, ImportChartHints } from '../reduce-to-overrides.ts'
 import type { FoundRelease } from '../found-release.ts'
 import { existsInMinor, findKnownSettingNode } from '../versions/minors.ts'
-import { createImportFailure, type ImportFailure, type LegacyDistro } from '../result.ts'
+import { createImportFailure, type ImportFailure } from '../result.ts'
 import { convertWholeLegacyFile } from './convert-legacy.ts'
 import type { LegacyNote } from './draft.ts'
 import { listPossibleDistros } from './legacy-format.ts'
+import type { LegacyDistro } from '../../../chart/legacy/row.ts'
 
 /** Converts values for a chart before 0.20 to overrides of a current one. */
 export async function convertLegacyRelease(

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { isSameJson, getAtPath } from '../../../text/values/tree.ts'
 import type { ConversionDraft } from './draft.ts'
-import { getDottedNewKey, type LegacyRow, type NewKey } from './row.ts'
+import { getDottedNewKey, type LegacyRow, type NewKey } from '../../../chart/legacy/row.ts'
 import { isEmptyLegacyValue } from './value-types.ts'
 
 // Applies one row of the conversion table to the values of a chart before 0.20. A row names an old key

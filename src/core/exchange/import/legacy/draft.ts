@@ -6,8 +6,9 @@ import { isObject, type Json, type JsonArray, type JsonObject, type Path } from 
 import { computeEffectiveValues } from '../../../text/values/coalesce.ts'
 import { isSameJson, getAtPath, setAtPath } from '../../../text/values/tree.ts'
 import { existsInMinor, findKnownSettingNode } from '../versions/minors.ts'
-import { createCautionNote, type ImportNote, type LegacyDistro } from '../result.ts'
+import { createCautionNote, type ImportNote } from '../result.ts'
 import { coerceToChartTypes } from './value-types.ts'
+import type { LegacyDistro } from '../../../chart/legacy/row.ts'
 
 // Collects the result while values of a chart before 0.20 are converted for a newer chart: the new values,
 // and notes for the user. A "key" is a dotted path in the new format, in which `{distro}` stands for the

@@ -1,9 +1,8 @@
 import type { Path, JsonObject } from '../../../text/json.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import { type FoundRelease, readNonEmptyText } from '../found-release.ts'
-import type { LegacyDistro } from '../result.ts'
-import { getDottedNewKey } from './row.ts'
-import { legacyKeyMappings } from './rows.ts'
+import type { LegacyDistro } from '../../../chart/legacy/row.ts'
+import { legacyKeyMappings } from '../../../chart/legacy/rows.ts'
 
 // Recognises the keys of the charts before 0.20 ("legacy"), and detects the distribution (k3s, k8s, k0s or
 // eks) that such values are for. Each distribution had its own chart.
@@ -14,11 +13,6 @@ export const speciallyConvertedLegacyKeys: readonly string[] = [
   'proxy.metricsServer.nodes.enabled',
   'proxy.metricsServer.pods.enabled',
 ]
-
-/** Pairs of a setting's dotted key before 0.20 (`from`) and now (`to`). */
-export const legacyKeyRenames = legacyKeyMappings.flatMap(({ from, to: newKeys = [] }) =>
-  newKeys.map((newKey) => ({ from, to: getDottedNewKey(newKey) })),
-)
 
 const legacyKeys = new Set([...legacyKeyMappings.map(({ from }) => from), ...speciallyConvertedLegacyKeys])
 const legacyKeysAndParents = new Set([...legacyKeys].flatMap(listKeyAndParents))

@@ -2,7 +2,8 @@ import { findSimilarName } from '../../../chart/catalog/fields.ts'
 import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { findChildForSegment } from '../../../text/values/pattern-tree.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
-import { isLegacySettingPath, legacyKeyRenames } from '../legacy/legacy-format.ts'
+import { isLegacySettingPath } from '../legacy/legacy-format.ts'
+import { legacyKeyRenames } from '../../../chart/legacy/rows.ts'
 
 // vCluster 0.20 changed the format of its values completely. This file detects whether values have the legacy
 // format from before 0.20 or the current one, and finds where a legacy key has moved. `knownSettings` is

@@ -1,9 +1,11 @@
-import { setOwnProperty, type Json, isObject, type JsonObject } from '../../../text/json.ts'
-import { parseYaml } from '../../../text/values/yaml.ts'
-import type { LegacyDistro } from '../result.ts'
+import { setOwnProperty, type Json, isObject, type JsonObject } from '../../text/json.ts'
+import { parseYaml } from '../../text/values/yaml.ts'
 
 // Defines a row of the tables that convert values of the charts before 0.20, and the value conversions that
 // rows can use.
+
+/** The charts before 0.20, one per distribution. */
+export type LegacyDistro = 'k3s' | 'k8s' | 'k0s' | 'eks'
 
 /** The result of a conversion if the old value had no effect, so that nothing needs to be set. */
 const noEffect = undefined

@@ -1,9 +1,9 @@
-import { t } from '../../../../i18n/index.ts'
+import { t } from '../../../i18n/index.ts'
 import { controlPlanePodRows } from './control-plane-pod-rows.ts'
 import { etcdAndComponentRows } from './etcd-and-component-rows.ts'
 import { networkRows } from './network-rows.ts'
 import { policyAndGeneralRows } from './policy-and-general-rows.ts'
-import { type LegacyRow, legacyConversions } from './row.ts'
+import { type LegacyRow, legacyConversions, getDottedNewKey } from './row.ts'
 
 // The table that converts the values of the charts before 0.20. This file has the rows for `sync.*`, and
 // joins them with the rows for the other sections.
@@ -125,3 +125,8 @@ function buildSyncEnabledRows(
 function explainObsoletePermission(): string {
   return t`The Role of the control plane no longer needs a setting for this.`
 }
+
+/** Pairs of a setting's dotted key before 0.20 (`from`) and now (`to`). */
+export const legacyKeyRenames = legacyKeyMappings.flatMap(({ from, to: newKeys = [] }) =>
+  newKeys.map((newKey) => ({ from, to: getDottedNewKey(newKey) })),
+)

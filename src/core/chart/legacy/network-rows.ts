@@ -1,4 +1,4 @@
-import { t } from '../../../../i18n/index.ts'
+import { t } from '../../../i18n/index.ts'
 import { type LegacyRow, legacyConversions } from './row.ts'
 
 // Converts the Service, ingress and DNS values of the charts before 0.20.

@@ -1,4 +1,4 @@
-import { t } from '../../../../i18n/index.ts'
+import { t } from '../../../i18n/index.ts'
 import { type LegacyRow, type NewKey, legacyConversions } from './row.ts'
 
 // Converts the values of the charts before 0.20 for etcd, the API server, the controller manager and the

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { type Obstacle, findYamlObstacles } from '../../text/go/obstacles.ts'
-import type { PasteProblem } from '../../text/paste/paste-repair.ts'
-import { parseYamlEvents } from '../../text/values/yaml.ts'
+import { type Obstacle, findYamlObstacles } from '../go/obstacles.ts'
+import type { PasteProblem } from './paste-repair.ts'
+import { parseYamlEvents } from '../values/yaml.ts'
 
 // Helm's YAML parser rejects some things that ours accepts, such as tabs in certain places. This file finds
 // these obstacles, describes each as a problem for the user, and repairs the text where possible.
