@@ -16,7 +16,7 @@ const layers = [
   // Apart, so that `--help` loads none of the others.
   { name: 'cli-messages', modules: ['src/cli/usage-error.ts', 'src/cli/safe-text.ts'] },
   { name: 'core-yaml', modules: ['src/core/text/values/yaml.ts'] },
-  { name: 'core-import', modules: ['src/core/exchange/import/import-text.ts'] },
+  { name: 'core-import', modules: ['src/import/import-text.ts'] },
   {
     name: 'core-render',
     modules: [
@@ -71,7 +71,12 @@ const standalone: Plugin = {
  */
 export default defineConfig({
   publicDir: false,
-  plugins: [withoutExamples(), ruleSummaries, standalone, notices(['cli', 'core', 'i18n', 'wizard'])],
+  plugins: [
+    withoutExamples(),
+    ruleSummaries,
+    standalone,
+    notices(['cli', 'core', 'i18n', 'import', 'operate', 'wizard']),
+  ],
   ssr: { noExternal: true },
   build: {
     ssr: true,

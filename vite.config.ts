@@ -80,7 +80,7 @@ export default defineConfig({
     lateScripts,
     listLateChunks,
     csp,
-    notices(['app', 'core', 'editor', 'i18n', 'ui', 'wizard']),
+    notices(['app', 'core', 'editor', 'i18n', 'import', 'operate', 'ui', 'wizard']),
     teamSchema,
     serviceWorker(),
   ],

@@ -5,7 +5,7 @@ import { faultsIn, looks } from './looks.ts'
 import { expectFit } from './overflow.ts'
 import { expect, test, type Wizard } from './page.ts'
 
-const cases = join(import.meta.dirname, '../src/core/exchange/import/cases')
+const cases = join(import.meta.dirname, '../src/import/cases')
 const read = (file: string): string => readFileSync(join(cases, file), 'utf8')
 
 /** Simulates one step of dragging external data over the page. */

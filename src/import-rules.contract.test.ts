@@ -202,7 +202,7 @@ const layers: readonly {
     why: 'a tool builds its files and commands from the parts that all tools share',
   },
   {
-    folder: 'core/operate/plan',
+    folder: 'operate/plan',
     may: [
       'core/chart/releases',
       'core',
@@ -219,13 +219,13 @@ const layers: readonly {
       'core/cluster/topology',
       'core/exchange/installers/shared',
       'core/exchange/installers',
-      'core/operate/runbook',
+      'operate/runbook',
     ],
     packages: [],
     why: 'a plan judges each of its states with the rules, and prints the commands of the runbook',
   },
   {
-    folder: 'core/operate/runbook',
+    folder: 'operate/runbook',
     may: [
       'core/chart/render',
       'core',
@@ -256,7 +256,7 @@ const layers: readonly {
     why: 'it parses kubectl output about the host cluster, and checks nothing',
   },
   {
-    folder: 'core/exchange/import',
+    folder: 'import',
     may: ['core/chart/releases', 'core/chart/catalog', 'core/chart/legacy'],
     packages: ['js-yaml', 'fflate', '@noble/hashes'],
     why: 'an import converts text to values, and checks nothing',
@@ -303,7 +303,7 @@ const layers: readonly {
   },
   {
     folder: 'repositories/trace',
-    may: ['core', 'core/exchange/import', 'core/exchange/share', 'core/chart/catalog', 'core/chart/package'],
+    may: ['core', 'import', 'core/exchange/share', 'core/chart/catalog', 'core/chart/package'],
     packages: [],
     why: 'it evaluates files as the GitOps tools do, and checks nothing',
   },
@@ -313,7 +313,7 @@ const layers: readonly {
       'repositories',
       'repositories/trace',
       'core',
-      'core/exchange/import',
+      'import',
       'core/exchange/installers',
       'core/cluster/changes',
     ],
@@ -334,8 +334,8 @@ const layers: readonly {
       'core/chart/facts',
       'core/checks/engine',
       'core/checks/rules',
-      'core/operate/plan',
-      'core/operate/runbook',
+      'operate/plan',
+      'operate/runbook',
       'core/cluster/assumptions',
       'core/cluster/secrets',
       'core/exchange/installers',
@@ -347,14 +347,14 @@ const layers: readonly {
   {
     folder: 'diagnosis',
     may: [
-      'core/exchange/import',
+      'import',
       'core/cluster/topology',
       'core/cluster/secrets',
       'core/exchange/installers/shared',
       'core/exchange/installers',
       'core/chart/catalog',
       'core/chart/facts',
-      'core/operate/runbook',
+      'operate/runbook',
     ],
     packages: [],
     why: 'a diagnosis reads pasted output, and repairs with the procedures of the runbook',
@@ -465,8 +465,8 @@ const entryPoints = new Set([
   'core/text/requests/fields.ts',
   'core/chart/package/archive.ts',
   'core/chart/package/open-package.ts',
-  'core/exchange/import/versions/chart-version-in-text.ts',
-  'core/exchange/import/index.ts',
+  'import/versions/chart-version-in-text.ts',
+  'import/index.ts',
   'core/cluster/changes/index.ts',
   'core/cluster/host/index.ts',
   'core/cluster/secrets/index.ts',
@@ -478,10 +478,10 @@ const entryPoints = new Set([
   'core/exchange/installers/index.ts',
   'core/exchange/installers/fleet/index.ts',
   'core/exchange/installers/fleet/split.ts',
-  'core/operate/runbook/cloud-identity.ts',
-  'core/operate/runbook/markdown.ts',
-  'core/operate/plan/plan.ts',
-  'core/operate/runbook/runbook.ts',
+  'operate/runbook/cloud-identity.ts',
+  'operate/runbook/markdown.ts',
+  'operate/plan/plan.ts',
+  'operate/runbook/runbook.ts',
   'core/text/markdown.ts',
   'core/text/shell/excerpt.ts',
   'diagnosis/index.ts',
@@ -490,8 +490,8 @@ const entryPoints = new Set([
   // The page loads these on demand. A dynamic import of their index would prevent tree shaking and create a
   // cycle of chunks.
   'core/checks/team/comments.ts',
-  'core/exchange/import/import-text.ts',
-  'core/exchange/import/write-back/rewrite.ts',
+  'import/import-text.ts',
+  'import/write-back/rewrite.ts',
   'repositories/edit/describe-edits.ts',
   'repositories/edit/file-change.ts',
   'repositories/edit/write-back.ts',
@@ -507,7 +507,8 @@ const entryPoints = new Set([
 ])
 
 const isCore = (file: string): boolean => file.startsWith('core/')
-const isBehindEntry = (file: string): boolean => /^(?:core|diagnosis|repositories)\//.test(file)
+const isBehindEntry = (file: string): boolean =>
+  /^(?:core|diagnosis|import|operate|repositories)\//.test(file)
 
 function violation(file: string, item: Import): string | null {
   const layer = layerOf(file)
@@ -518,7 +519,8 @@ function violation(file: string, item: Import): string | null {
       layer.may.includes(layerOf(item.file)?.folder ?? '') ||
       (layer.may.includes('core') && entryPoints.has(item.file) && !(isCore(file) && !isCore(item.file))) ||
       sharedCore(item.file) ||
-      (/^(?:core\/(?!text\/)|diagnosis|repositories)/.test(file) && item.file.startsWith('core/text/'))
+      (/^(?:core\/(?!text\/)|diagnosis|import|operate|repositories)/.test(file) &&
+        item.file.startsWith('core/text/'))
     : layer.packages.some(
         (name) => item.target === name || item.target.startsWith(name.endsWith(':') ? name : `${name}/`),
       )
@@ -551,7 +553,7 @@ test('each folder imports only what it is allowed to', () => {
 })
 
 /** Lowest layer first. The empty name stands for the files directly in `core`. */
-const coreLayers = ['text', 'chart', 'cluster', 'checks', 'exchange', '', 'operate']
+const coreLayers = ['text', 'chart', 'cluster', 'checks', 'exchange', '']
 const layerIndexOf = (file: string): number => coreLayers.indexOf(/^core\/([^/]+)\//.exec(file)?.[1] ?? '')
 
 test('a layer of the core imports only lower layers and the shared modules', () => {
@@ -592,7 +594,7 @@ test('no folder has more than 35 source files', () => {
 })
 
 test('cluster and runbook modules import nothing from the rules, not even types', () => {
-  const belowRules = /^core\/(cluster\/\w+|operate\/runbook)\//
+  const belowRules = /^(core\/cluster\/\w+|operate\/runbook)\//
   const uses = [...graph].flatMap(([file, imports]) =>
     belowRules.test(file) && imports.some((item) => /^core\/checks\/(rules|engine)\//.test(item.file ?? ''))
       ? [file]

@@ -1,7 +1,7 @@
 import { defaultConfig } from '../../src/core/config.ts'
 import { derive } from '../../src/core/derive.ts'
 import { diagnoseInput, loadDiagnosisReferenceData } from '../../src/diagnosis/index.ts'
-import { importFileText } from '../../src/core/exchange/import/index.ts'
+import { importFileText } from '../../src/import/index.ts'
 import type { JsonObject } from '../../src/core/text/json.ts'
 import { listCompletions, findHover, findValuesTextProblems } from '../../src/core/checks/language/index.ts'
 import { languageOf } from '../../src/core/checks/language/language.fixture.ts'

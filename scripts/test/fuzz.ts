@@ -7,7 +7,7 @@ import { derive } from '../../src/core/derive.ts'
 import { targets } from '../../src/core/exchange/installers/shared/target-input.fixture.ts'
 import { diagnoseInput, loadDiagnosisReferenceData } from '../../src/diagnosis/index.ts'
 import { recordedCases } from '../../src/diagnosis/recorded-cases.setup.ts'
-import { importText } from '../../src/core/exchange/import/index.ts'
+import { importText } from '../../src/import/index.ts'
 import {
   decodeLink,
   defaultConfig,
@@ -105,9 +105,9 @@ function requireMessage(message: string): void {
 
 const core = join(import.meta.dirname, '../../src/core')
 const values = readCases(join(core, 'chart/corpus/cases/0.36.jsonl.gz')).map((record) => record.values)
-const imports = readdirSync(join(core, 'exchange/import/cases'))
+const imports = readdirSync(join(core, '../import/cases'))
   .filter((name) => name !== 'expected.json')
-  .map((name) => readFileSync(join(core, 'exchange/import/cases', name), 'latin1'))
+  .map((name) => readFileSync(join(core, '../import/cases', name), 'latin1'))
   .filter((text) => text.length < 20_000)
 const links = ['codec-1', 'codec-2'].flatMap((name) =>
   readFileSync(join(core, `exchange/share/links/${name}.jsonl`), 'utf8')

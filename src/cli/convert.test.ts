@@ -4,7 +4,7 @@ import { describe, expect, it, test } from 'vitest'
 import { chartMinorsNewestFirst } from '../core/index.ts'
 import { tryRun } from './try-run.fixture.ts'
 
-const cases = join(import.meta.dirname, '../core/exchange/import/cases')
+const cases = join(import.meta.dirname, '../import/cases')
 const file = (name: string): string => readFileSync(join(cases, name), 'utf8')
 
 const convert = (args: readonly string[], files: Readonly<Record<string, string>> = {}) =>

@@ -3,7 +3,7 @@ import {
   importFileText,
   type ImportedRelease,
   type ImportFailure,
-} from '../core/exchange/import/index.ts'
+} from '../import/index.ts'
 import {
   formatChartVersion,
   isChartPackageId,

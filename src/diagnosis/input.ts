@@ -1,7 +1,7 @@
 import type { InstallerDetails, Release } from '../core/index.ts'
 import type { Manifest } from '../core/chart/render/chart.ts'
 import type { JsonObject, Path } from '../core/text/json.ts'
-import type { Runbook } from '../core/operate/runbook/runbook.ts'
+import type { Runbook } from '../operate/runbook/runbook.ts'
 
 /**
  * The input of a diagnosis: the output that a user has pasted, and what else is known about the virtual

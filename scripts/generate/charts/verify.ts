@@ -33,12 +33,14 @@ export const defaults: Input = {
 
 /** A hash of the sources that decide the result of the comparisons. */
 export function identifyEngine(): string {
-  const digests = ['src/core', 'src/wizard', 'scripts/generate/charts'].flatMap((path) => {
-    const folder = join(import.meta.dirname, '../../..', path)
-    return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((name) => /(?<!\.test)\.(?:ts|json|gz)$/.test(name))
-      .map((name) => computeDigest(readFileSync(join(folder, name))))
-  })
+  const digests = ['src/core', 'src/import', 'src/operate', 'src/wizard', 'scripts/generate/charts'].flatMap(
+    (path) => {
+      const folder = join(import.meta.dirname, '../../..', path)
+      return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+        .filter((name) => /(?<!\.test)\.(?:ts|json|gz)$/.test(name))
+        .map((name) => computeDigest(readFileSync(join(folder, name))))
+    },
+  )
   return computeDigest(digests.toSorted((a, b) => (a < b ? -1 : 1)).join('')).slice(0, 12)
 }
 

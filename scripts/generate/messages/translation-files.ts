@@ -78,7 +78,7 @@ function choosePart(place: Place, messages: readonly Place[], german: Translatio
     .flatMap(({ text }) => partOf(german, text, allowed) ?? [])
   const count = (part: Part): number => neighbours.filter((neighbour) => neighbour === part).length
   const [mostFrequent] = neighbours.toSorted((a, b) => count(b) - count(a))
-  const partOutsideDiagnosis = /^src.(?:core|repositories)/.test(place.file) ? 'rest' : 'page'
+  const partOutsideDiagnosis = /^src.(?:core|import|operate|repositories)/.test(place.file) ? 'rest' : 'page'
   const ofFolder = isDiagnosis(place) ? 'diagnose' : partOutsideDiagnosis
   return partOf(german, place.text, allowed) ?? mostFrequent ?? ofFolder
 }

@@ -37,35 +37,32 @@ export const stepRules = `distro/kubernetes-version distro/kubernetes-tag backin
 export const areas: Readonly<Record<string, Area>> = {
   backups: {
     sources: [
-      ...modules('core/operate/runbook', 'back-up stores/backup-job stores/procedure stores/etcd-access'),
+      ...modules('operate/runbook', 'back-up stores/backup-job stores/procedure stores/etcd-access'),
       ...modules('core/cluster', 'needs/backup-job topology/backup-method'),
       ...modules('core/chart/generators', 'backup-job backup-scripts backup-settings'),
     ],
     tests: [
       'core/chart/generators/backup-*',
       'core/cluster/needs/backup-job',
-      'core/operate/runbook/back-up',
-      'core/operate/runbook/stores/*',
+      'operate/runbook/back-up',
+      'operate/runbook/stores/*',
       'wizard/steps/persistence/etcd-backups',
     ],
   },
   restores: {
-    sources: modules(
-      'core/operate/runbook/stores',
-      'etcd etcd-members *database snapshot* *volumes helper-pod',
-    ),
-    tests: within('core/operate/runbook/stores', 'snapshots etcd volumes *.contract backup-job'),
+    sources: modules('operate/runbook/stores', 'etcd etcd-members *database snapshot* *volumes helper-pod'),
+    tests: within('operate/runbook/stores', 'snapshots etcd volumes *.contract backup-job'),
   },
   plans: {
-    sources: ['core/operate/plan/**'],
+    sources: ['operate/plan/**'],
     tests: [
       ...within(
-        'core/operate/plan',
+        'operate/plan',
         `upgrades automation steps/effect-steps steps/preparations recovery/recovery-steps **/*
         steps/image-steps scenarios.contract promises.contract steps/upgrade-steps plan`,
       ),
       ...within('cli', 'operations/plan plan/packages plan/plan'),
-      ...within('core/operate/plan', 'table wrong-cluster.contract plan-states.contract plan-runs'),
+      ...within('operate/plan', 'table wrong-cluster.contract plan-states.contract plan-runs'),
     ],
   },
   fleets: {

@@ -43,7 +43,7 @@ describe('in this repository', () => {
   const sources = readSources()
 
   test.each([
-    { changed: 'src/core/exchange/installers/argo-cd/pause.ts', guard: 'core/operate/plan/automation' },
+    { changed: 'src/core/exchange/installers/argo-cd/pause.ts', guard: 'operate/plan/automation' },
     { changed: 'src/core/exchange/installers/argo-cd/pause.ts', guard: 'cli/plan/owners' },
     { changed: 'src/repositories/fields/tables/flux.ts', guard: 'cli/plan/installer-fields' },
     { changed: 'docs/examples/new.yaml', guard: 'cli/manual-examples.contract' },

@@ -18,7 +18,7 @@ const contracts: Readonly<Record<string, readonly string[]>> = {
   'src/app/{base/components,form}/**': ['src/app/form/**'],
   'src/app/{import,open}/**': ['src/app/{clusters,import}/*'],
   'src/app/language/**': ['src/app/output/writing.page.test.tsx'],
-  'src/core/**': [
+  'src/{core,import,operate}/**': [
     'src/core/checks/rules/outcomes/*.test.ts',
     'src/core/exchange/installers/**/*.test.ts',
     'src/wizard/delivery/deliver.test.ts',
@@ -28,17 +28,17 @@ const contracts: Readonly<Record<string, readonly string[]>> = {
     'src/cli/plan/packages.test.ts',
     'src/wizard/actions/listed-release.contract.test.ts',
   ],
-  'src/core/{chart/generators,operate/runbook}/**': ['src/core/operate/runbook/**'],
+  'src/{core/chart/generators,operate/runbook}/**': ['src/operate/runbook/**'],
   'src/core/{chart/generators,checks/rules/persistence}/**': ['src/cli/lint/old-backup-job.test.ts'],
   'src/core/{checks/kubernetes,text/formats}/**': ['src/core/checks/kubernetes/**'],
   'src/core/{checks/engine,checks/startup-validation,cluster/needs,cluster/topology}/**': [
     'src/core/checks/rules/*',
   ],
-  'src/core/{cluster/changes,operate/plan}/**': ['src/{cli,core/operate}/plan/**'],
-  'src/core/exchange/import/**': ['src/repositories/{import,trace}/**'],
-  'src/core/exchange/installers/**': ['src/core/operate/**', 'src/wizard/delivery/deliver.contract.test.ts'],
+  'src/{core/cluster/changes,operate/plan}/**': ['src/{cli,operate}/plan/**'],
+  'src/import/**': ['src/repositories/{import,trace}/**'],
+  'src/core/exchange/installers/**': ['src/operate/**', 'src/wizard/delivery/deliver.contract.test.ts'],
   'src/core/text/{merge,paste}/**': ['src/core/exchange/paste/*', 'src/cli/lsp/check-text.test.ts'],
-  'src/{core/exchange/import,core/exchange/installers,repositories}/**': [
+  'src/{import,core/exchange/installers,repositories}/**': [
     'src/cli/{lint,plan}/*',
     'src/cli/{headers,*.contract}.test.ts',
   ],

@@ -12,12 +12,12 @@ const laterTests = [
   'src/wizard/steps/{examples.contract,one-model.property}.test.ts',
   'scripts/generate/charts/{daily-job,hold-back}.test.ts',
   // Whole plans, downloads and edits, mostly for every installer.
-  'src/{core/operate/plan,diagnosis,repositories,wizard/delivery}/**/*.contract.test.ts',
-  'src/core/operate/**/{table,*-runs}.test.ts',
+  'src/{operate/plan,diagnosis,repositories,wizard/delivery}/**/*.contract.test.ts',
+  'src/operate/**/{table,*-runs}.test.ts',
   'src/cli/plan/{plan,packages,fleet}.test.ts',
   'src/cli/lint/{folder,write.contract}.test.ts',
   // Scripts that are stopped at each command.
-  'src/core/operate/runbook/**/{backup-job,interruptions.contract,runbook.shell}.test.ts',
+  'src/operate/runbook/**/{backup-job,interruptions.contract,runbook.shell}.test.ts',
   // Every recorded manifest, every setting, and the largest files.
   'src/core/chart/corpus/kubernetes-schemas.contract.test.ts',
   'src/app/settings/search.test.ts',

@@ -1,5 +1,5 @@
 import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
-import type { Plan } from '../../core/operate/plan/plan.ts'
+import type { Plan } from '../../operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Panel, StatusText } from '../../ui/Panel.tsx'

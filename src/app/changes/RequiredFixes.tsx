@@ -1,5 +1,5 @@
 import type { Finding } from '../../core/index.ts'
-import type { Plan, PlanStep } from '../../core/operate/plan/plan.ts'
+import type { Plan, PlanStep } from '../../operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { Button, ButtonLink } from '../../ui/Button.tsx'
 import { buildFindingKey, FindingCard } from '../base/components/FindingCard.tsx'

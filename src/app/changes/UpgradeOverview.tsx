@@ -1,4 +1,4 @@
-import type { Plan } from '../../core/operate/plan/plan.ts'
+import type { Plan } from '../../operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { describePlan } from './describe-plan.ts'

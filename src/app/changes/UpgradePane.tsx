@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import { type ChangeAnalysis, findUpgradeWorkaround } from '../../core/cluster/changes/index.ts'
-import { type Plan, buildPlan } from '../../core/operate/plan/plan.ts'
+import { type Plan, buildPlan } from '../../operate/plan/plan.ts'
 import { planManualUpgrade } from '../../repositories/edit/describe-edits.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { CopyButton } from '../../ui/ExportButtons.tsx'

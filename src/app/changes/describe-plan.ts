@@ -5,7 +5,7 @@ import {
   isUpgradeUnchecked,
   summariseEffect,
 } from '../../core/cluster/changes/index.ts'
-import { describePlanRestarts, type Plan } from '../../core/operate/plan/plan.ts'
+import { describePlanRestarts, type Plan } from '../../operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { findSettingTitle } from '../base/text/setting-title.ts'
 

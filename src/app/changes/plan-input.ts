@@ -1,6 +1,6 @@
 import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
 import { type Config, resolveInstaller } from '../../core/index.ts'
-import { type PlanInput, doesCommandTakeValuesFile } from '../../core/operate/plan/plan.ts'
+import { type PlanInput, doesCommandTakeValuesFile } from '../../operate/plan/plan.ts'
 import { messages } from './messages.ts'
 
 // The web page and the command line share the code that plans an upgrade. This file prepares its input from

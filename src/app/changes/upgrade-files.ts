@@ -1,6 +1,6 @@
 import type { ChangeAnalysis, RenderedRelease } from '../../core/cluster/changes/index.ts'
 import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
-import type { Plan } from '../../core/operate/plan/plan.ts'
+import type { Plan } from '../../operate/plan/plan.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { emptyInstallerReport } from '../../repositories/fields/installer-report.ts'
 import { downloadFile } from '../../ui/ExportButtons.tsx'

@@ -1,4 +1,4 @@
-import { describeVersionFromHeader } from '../../core/exchange/import/index.ts'
+import { describeVersionFromHeader } from '../../import/index.ts'
 import { installerTraitsById } from '../../core/index.ts'
 import {
   type AssessedCluster,

@@ -156,7 +156,7 @@ function shortenMessage({ rule, message, title, paths }: Finding): string {
 async function describeSyntaxProblem(invalidText: string): Promise<FileProblem | null> {
   const parseResult = readValues(invalidText)
   if (parseResult.ok) return null
-  const repairResult = await import('../../core/exchange/import/import-text.ts')
+  const repairResult = await import('../../import/import-text.ts')
     .then(({ cleanPastedText }) => cleanPastedText(invalidText))
     // If that code cannot be loaded, the parser's error is used.
     .catch(() => null)

@@ -1,4 +1,4 @@
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 
 /**
  * These inputs are read from a cluster: the config Secret of a virtual cluster, the text in that Secret, and

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { ImportedRelease, ImportFailure } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease, ImportFailure } from '../../import/index.ts'
 import { dumpYamlFragment } from '../../core/index.ts'
 import type { NamedFile, ImportedCluster } from '../../repositories/index.ts'
 import { navigate } from '../base/routing/route.ts'
@@ -194,7 +194,7 @@ async function parseInput(state: ImportState): Promise<Partial<ParseState>> {
   if (parsedRelease && isFromClusterTable(parsedRelease))
     return { parsedRelease: { ...parsedRelease, chartMinor: state.chartMinor ?? parsedRelease.chartMinor } }
 
-  const { importText } = await import('../../core/exchange/import/import-text.ts')
+  const { importText } = await import('../../import/import-text.ts')
   await loadChartList()
   const options = toImportOptions(state)
   // The first attempt shows which chart version fits the values. If the parser assumed a different version,

@@ -1,7 +1,7 @@
-import { importText, type ImportedRelease, type ImportOptions } from '../../core/exchange/import/index.ts'
+import { importText, type ImportedRelease, type ImportOptions } from '../../import/index.ts'
 
-const folder = '../../core/exchange/import/cases/'
-const cases: Readonly<Record<string, string>> = import.meta.glob('../../core/exchange/import/cases/*', {
+const folder = '../../import/cases/'
+const cases: Readonly<Record<string, string>> = import.meta.glob('../../import/cases/*', {
   query: '?raw',
   import: 'default',
   eager: true,

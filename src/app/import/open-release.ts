@@ -1,5 +1,5 @@
 import { unreliableComparisonMarker, buildPreviousRelease } from '../../core/cluster/changes/index.ts'
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import {
   convertSecretsCommentToTodos,
   defaultConfig,

@@ -1,4 +1,4 @@
-import { importText } from '../../core/exchange/import/index.ts'
+import { importText } from '../../import/index.ts'
 import {
   mergeWrappedSettings,
   type Paste,

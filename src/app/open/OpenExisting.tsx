@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import type { ImportFailure } from '../../core/exchange/import/index.ts'
+import type { ImportFailure } from '../../import/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { FileChooser } from '../../ui/FileChooser.tsx'
 import { Panel, StatusText } from '../../ui/Panel.tsx'

@@ -1,6 +1,6 @@
 import { useId } from 'react'
 import type { UseFormRegisterReturn } from 'react-hook-form'
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import { installerIds, installerTraitsById } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'

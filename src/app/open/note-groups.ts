@@ -1,4 +1,4 @@
-import type { ImportNote, ImportNoteKind } from '../../core/exchange/import/index.ts'
+import type { ImportNote, ImportNoteKind } from '../../import/index.ts'
 import { t } from '../../i18n/index.ts'
 import { formatChartVersion } from '../../core/index.ts'
 

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react'
 import { useForm, useWatch } from 'react-hook-form'
 import * as z from 'zod/mini'
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import { installerIds, chartMinorsNewestFirst, parseDnsLabel } from '../../core/index.ts'
 import { parseDownloadComments } from '../../wizard/steps/start/open-file.ts'
 import { findFirstIssue, createParserSchema } from '../base/form/field.ts'

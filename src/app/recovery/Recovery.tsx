@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { parseDnsLabel } from '../../core/index.ts'
-import { getRecoveryTitle, runbookBlock } from '../../core/operate/runbook/runbook.ts'
+import { getRecoveryTitle, runbookBlock } from '../../operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 import { updateRecovery, useRecovery } from '../base/routing/recovery.ts'

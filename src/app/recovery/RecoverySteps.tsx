@@ -1,13 +1,13 @@
 import { Fragment, useId, useMemo } from 'react'
 import { deriveTopology } from '../../core/index.ts'
-import { describeRequiredShell } from '../../core/operate/runbook/markdown.ts'
+import { describeRequiredShell } from '../../operate/runbook/markdown.ts'
 import {
   buildListVolumesBlock,
   buildRecovery,
   formatRunbookMarkdown,
   getRecoveryTitle,
   runbookBlock,
-} from '../../core/operate/runbook/runbook.ts'
+} from '../../operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { DownloadButton } from '../../ui/ExportButtons.tsx'

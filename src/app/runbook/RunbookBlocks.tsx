@@ -1,4 +1,4 @@
-import type { RunbookBlock, RunbookSection } from '../../core/operate/runbook/runbook.ts'
+import type { RunbookBlock, RunbookSection } from '../../operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import { CommandBlock, FoldedScript } from '../../ui/Commands.tsx'
 import { DataTable } from '../../ui/DataTable.tsx'

@@ -1,9 +1,5 @@
 import { useEffect } from 'react'
-import {
-  type RunbookSection,
-  formatRunbookMarkdown,
-  type Runbook,
-} from '../../core/operate/runbook/runbook.ts'
+import { type RunbookSection, formatRunbookMarkdown, type Runbook } from '../../operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton, DownloadButton } from '../../ui/ExportButtons.tsx'
@@ -17,7 +13,7 @@ import styles from './RunbookPage.module.css'
 import { useRunbook } from './use-runbook.ts'
 import { FleetMemberSelect } from '../base/components/ClusterChoice.tsx'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
-import { describeRequiredShell } from '../../core/operate/runbook/markdown.ts'
+import { describeRequiredShell } from '../../operate/runbook/markdown.ts'
 import { RunbookBlocks, unfoldWhilePrinting } from './RunbookBlocks.tsx'
 import { openRecovery } from '../base/routing/recovery.ts'
 import { useShownMemberState } from '../base/state/shown-cluster.ts'

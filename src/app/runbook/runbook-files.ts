@@ -1,5 +1,5 @@
 import { deriveTopology } from '../../core/index.ts'
-import { type Runbook, buildRunbook, formatRunbookMarkdown } from '../../core/operate/runbook/runbook.ts'
+import { type Runbook, buildRunbook, formatRunbookMarkdown } from '../../operate/runbook/runbook.ts'
 import type { DownloadFile } from '../../core/exchange/installers/index.ts'
 import type { FormState } from '../../wizard/form/step.ts'
 import { getWizardState } from '../base/state/store.ts'

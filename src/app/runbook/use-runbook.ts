@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { Runbook } from '../../core/operate/runbook/runbook.ts'
+import type { Runbook } from '../../operate/runbook/runbook.ts'
 import { useDeferredOutput } from '../../ui/pending-loads.ts'
 import { useShownMemberState } from '../base/state/shown-cluster.ts'
 import { buildPageRunbook } from './runbook-files.ts'

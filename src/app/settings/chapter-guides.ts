@@ -1,4 +1,4 @@
-import type { Runbook } from '../../core/operate/runbook/runbook.ts'
+import type { Runbook } from '../../operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import type { Guide } from '../../wizard/search/search-entries.ts'
 import { openRunbookChapter } from '../base/state/output-view.ts'

@@ -6,7 +6,7 @@ import {
   type ImportOptions,
   type ImportResult,
   importFilesAsRelease,
-} from '../../core/exchange/import/index.ts'
+} from '../../import/index.ts'
 import { type ValuesSource, type NamedFile, listSourceFiles } from '../../repositories/index.ts'
 import { importPackageSupport } from './charts.ts'
 import type { NamedText, ReadingIo } from '../command.ts'

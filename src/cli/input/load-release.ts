@@ -15,7 +15,7 @@ import {
   type ImportResult,
   type TextWithNewValues,
   writeValuesBackOrExtract,
-} from '../../core/exchange/import/index.ts'
+} from '../../import/index.ts'
 import { findPrivateTextsNewToFile, listSecrets } from '../../core/cluster/secrets/index.ts'
 import { addsSecretToCommittableFile, type ValuesSource, type NamedFile } from '../../repositories/index.ts'
 import { loadChartOption, chooseImportTarget } from './charts.ts'

@@ -1,4 +1,4 @@
-import type { ImportedRelease, ImportResult } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease, ImportResult } from '../../import/index.ts'
 import { describeHowToFetch } from './built-in-charts.ts'
 import type { NamedText, ReadingIo } from '../command.ts'
 import { describeRejection } from '../describe-rejection.ts'

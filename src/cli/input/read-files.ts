@@ -1,4 +1,4 @@
-import { inputLimits, importFileText } from '../../core/exchange/import/index.ts'
+import { inputLimits, importFileText } from '../../import/index.ts'
 import { decodeFile } from '../../core/index.ts'
 import { isZip, type NamedFile, readRelevantEntries, unzip } from '../../repositories/index.ts'
 import { type NamedText, type PathOrText, type ReadingIo } from '../command.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { importFileText } from '../../core/exchange/import/index.ts'
+import { importFileText } from '../../import/index.ts'
 import { listFileRemarks } from './remarks.ts'
 
 test.each([

@@ -1,5 +1,5 @@
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import { describeMissingChart } from '../../core/exchange/import/versions/chart-version-in-text.ts'
+import type { ImportedRelease } from '../../import/index.ts'
+import { describeMissingChart } from '../../import/versions/chart-version-in-text.ts'
 import { formatPath, type Path } from '../../core/index.ts'
 
 // Selects what the command line tells the user about the import of a file. The import reports syntax defects

@@ -5,7 +5,7 @@ import {
   sortSetOptions,
   parseSetOption,
   type SetOptionKind,
-} from '../../core/exchange/import/index.ts'
+} from '../../import/index.ts'
 import {
   formatPath,
   getAtPath,

@@ -1,4 +1,4 @@
-import { type ImportResult, importFileText } from '../../core/exchange/import/index.ts'
+import { type ImportResult, importFileText } from '../../import/index.ts'
 import {
   isWithinLinkSizeLimits,
   defaultConfig,

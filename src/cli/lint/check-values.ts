@@ -15,7 +15,7 @@ import {
   severities,
   type Config,
 } from '../../core/index.ts'
-import type { ImportedRelease, ImportResult } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease, ImportResult } from '../../import/index.ts'
 import { type TeamConfig, buildTeamPolicy } from '../../core/checks/team/index.ts'
 import { buildMergeFix } from '../../core/checks/text-findings.ts'
 import { createCliDeriveOptions } from '../command.ts'

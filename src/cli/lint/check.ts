@@ -1,4 +1,4 @@
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import { defaultConfig } from '../../core/index.ts'
 import type { ReadingIo } from '../command.ts'
 import { listFileRemarks } from '../input/remarks.ts'

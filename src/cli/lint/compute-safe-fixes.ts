@@ -8,7 +8,7 @@ import {
   type LoadedChart,
   type Config,
 } from '../../core/index.ts'
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import { performAction } from '../../wizard/actions/perform.ts'
 import { createCliDeriveOptions } from '../command.ts'
 import { type TeamAndValuesFiles, buildTeamPolicyForRelease, type LintVerdict } from './check-values.ts'

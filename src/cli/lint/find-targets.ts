@@ -1,4 +1,4 @@
-import { type ImportResult, importFileText } from '../../core/exchange/import/index.ts'
+import { type ImportResult, importFileText } from '../../import/index.ts'
 import { importIfAboutVcluster, type NamedFile } from '../../repositories/index.ts'
 import { type NamedText, type PathOrText, type ReadingIo } from '../command.ts'
 import { readFolder, readSiblingFile } from '../input/read-files.ts'

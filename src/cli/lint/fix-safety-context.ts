@@ -1,4 +1,4 @@
-import { type ImportedRelease, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
+import { type ImportedRelease, parseKubernetesObjects } from '../../import/index.ts'
 import {
   type DeriveOptions,
   type JsonObject,

@@ -7,7 +7,7 @@ import {
   importFileText,
   type TextWithNewValues,
   type ValueLocator,
-} from '../../core/exchange/import/index.ts'
+} from '../../import/index.ts'
 import { buildTeamPolicyForRelease, type LintVerdict, buildFinalFindings } from './check-values.ts'
 import { toPrintableLine } from '../safe-text.ts'
 import {

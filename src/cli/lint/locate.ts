@@ -6,7 +6,7 @@ import {
   type Path,
   type TextSpan,
 } from '../../core/index.ts'
-import type { ValueLocator } from '../../core/exchange/import/index.ts'
+import type { ValueLocator } from '../../import/index.ts'
 import { stripLineAndColumnPrefix } from '../describe-rejection.ts'
 import { isAboutNewerChart } from './newer-chart.ts'
 

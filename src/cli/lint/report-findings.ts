@@ -1,5 +1,5 @@
 import type { Finding, LoadedChart } from '../../core/index.ts'
-import type { ValueLocator } from '../../core/exchange/import/index.ts'
+import type { ValueLocator } from '../../import/index.ts'
 import type { LintVerdict } from './check-values.ts'
 import { type Coverage, listGapFindings } from './coverage.ts'
 import type { LintTarget } from './folder-targets.ts'

@@ -1,5 +1,5 @@
 import { describeRepeatedKey } from '../../core/checks/text-findings.ts'
-import type { ImportedRelease, ImportNote } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease, ImportNote } from '../../import/index.ts'
 import {
   type ImportedCluster,
   listRepeatedBlockKeys,

@@ -1,5 +1,5 @@
 import { applyPatch, type Fix } from '../../core/index.ts'
-import { updateInstallerFile } from '../../core/exchange/import/write-back/rewrite.ts'
+import { updateInstallerFile } from '../../import/write-back/rewrite.ts'
 import type { Io } from '../command.ts'
 import type { LintedRelease } from '../lint/check.ts'
 import { isPrintedByDefault, locateFindings, type LocatedFinding } from '../lint/locate.ts'

@@ -1,7 +1,7 @@
 import { type Diagnostic, DiagnosticSeverity, type Range, uinteger } from 'vscode-languageserver/node'
 import type { Severity, TextSpan } from '../../core/index.ts'
 import { readTeamFile } from '../../core/checks/team/index.ts'
-import { describeVersionFromHeader } from '../../core/exchange/import/index.ts'
+import { describeVersionFromHeader } from '../../import/index.ts'
 import { getErrorMessage } from '../usage-error.ts'
 import type { DocumentFinding } from './check-text.ts'
 import { toRuleReferenceUrl } from './rule-reference-url.ts'

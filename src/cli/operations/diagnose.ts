@@ -1,9 +1,9 @@
 import { describeUnreadyPods } from '../../core/cluster/host/index.ts'
 import { derive } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject, type LoadedChart, deriveTopology } from '../../core/index.ts'
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import { type DiagnosisInput, diagnoseInput, loadDiagnosisReferenceData } from '../../diagnosis/index.ts'
-import { buildRunbook } from '../../core/operate/runbook/runbook.ts'
+import { buildRunbook } from '../../operate/runbook/runbook.ts'
 import {
   type PathOrText,
   type ReadingIo,

@@ -1,4 +1,4 @@
-import { describeVersionFromHeader, getVersionKnownOnlyFromHeader } from '../../core/exchange/import/index.ts'
+import { describeVersionFromHeader, getVersionKnownOnlyFromHeader } from '../../import/index.ts'
 import {
   type ClusterDifference,
   compareRepositories,

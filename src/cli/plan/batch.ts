@@ -5,7 +5,7 @@ import {
   type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
 import { defaultConfig, type JsonObject, type LoadedChart } from '../../core/index.ts'
-import { collectAddedFindings, renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
+import { collectAddedFindings, renderReleaseWithExactChart } from '../../operate/plan/plan.ts'
 import {
   chartVersionSchema,
   type SchemaOutput,

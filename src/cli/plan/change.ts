@@ -11,7 +11,7 @@ import {
   type ValueChange,
 } from '../../core/cluster/changes/index.ts'
 import { type DeriveOptions, type JsonObject } from '../../core/index.ts'
-import { type PlanReportWarning, type Plan, type PlanInput, buildPlan } from '../../core/operate/plan/plan.ts'
+import { type PlanReportWarning, type Plan, type PlanInput, buildPlan } from '../../operate/plan/plan.ts'
 import {
   type ChangedFile,
   compareInstallers,

@@ -2,7 +2,7 @@ import {
   dropHeaderVersion,
   getVersionKnownOnlyFromHeader,
   canHeaderVersionCauseDowngrade,
-} from '../../core/exchange/import/index.ts'
+} from '../../import/index.ts'
 import type { PlanChangeOptions } from './options.ts'
 import type { PlanSide } from './sides.ts'
 

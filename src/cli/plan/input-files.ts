@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import { type InstallerDetails, isSameJson } from '../../core/index.ts'
 import { isInSecretsFolder, getInstallerOperations } from '../../core/exchange/installers/index.ts'
-import type { InputFiles } from '../../core/operate/plan/plan.ts'
+import type { InputFiles } from '../../operate/plan/plan.ts'
 import type { LoadedChange } from './load-change.ts'
 import type { PlanSide } from './sides.ts'
 import type { PathOrText } from '../command.ts'

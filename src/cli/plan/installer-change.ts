@@ -1,5 +1,5 @@
 import type { ChangeEffect } from '../../core/cluster/changes/index.ts'
-import type { PlanInput } from '../../core/operate/plan/plan.ts'
+import type { PlanInput } from '../../operate/plan/plan.ts'
 import {
   findInstallerOfOnlyRelease,
   findNewestMinorInRange,

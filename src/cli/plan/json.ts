@@ -5,7 +5,7 @@ import {
   isUpgradeUnchecked,
 } from '../../core/cluster/changes/index.ts'
 import type { SupportStatus } from '../../core/index.ts'
-import type { PlanStep } from '../../core/operate/plan/plan.ts'
+import type { PlanStep } from '../../operate/plan/plan.ts'
 import { addInstallerEffects, type InstallerReport } from '../../repositories/index.ts'
 import type * as Api from '../api.d.ts'
 import type { ChangeDetails } from './change.ts'

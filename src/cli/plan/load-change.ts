@@ -1,6 +1,6 @@
 import { estimateRunningRelease, type RenderedRelease } from '../../core/cluster/changes/index.ts'
 import type { TeamConfig } from '../../core/checks/team/index.ts'
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import {
   formatPath,
   type LoadedChart,

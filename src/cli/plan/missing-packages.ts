@@ -1,4 +1,4 @@
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import { describeHowToFetch } from '../input/built-in-charts.ts'
 
 /** Names each newer version that these releases state and whose package we lack, and says how to fetch it. */

@@ -1,6 +1,6 @@
 import { buildPreviousRelease, type RenderedRelease } from '../../core/cluster/changes/index.ts'
 import type { TeamConfig } from '../../core/checks/team/index.ts'
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import {
   type Config,
   defaultConfig,
@@ -10,7 +10,7 @@ import {
   resolveDeploymentMode,
   resolveInstaller,
 } from '../../core/index.ts'
-import { renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
+import { renderReleaseWithExactChart } from '../../operate/plan/plan.ts'
 import { type ReadingIo, nodeJsEncodings } from '../command.ts'
 import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 import { loadHostFactsAndPrintSummary } from '../input/host-files.ts'

@@ -1,11 +1,11 @@
 import { estimateRunningRelease, type RenderedRelease } from '../../core/cluster/changes/index.ts'
 import { defaultConfig, type Finding, type JsonObject } from '../../core/index.ts'
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import {
   collectAddedFindings,
   type PlanReportWarning,
   renderReleaseWithExactChart,
-} from '../../core/operate/plan/plan.ts'
+} from '../../operate/plan/plan.ts'
 import { loadChartVersion } from '../input/built-in-charts.ts'
 import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 

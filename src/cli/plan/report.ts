@@ -6,7 +6,7 @@ import {
   describeUncheckedVersions,
 } from '../../core/cluster/changes/index.ts'
 import { formatPath, isOnlyForNewClusters } from '../../core/index.ts'
-import type { PlanReportWarning, PlanStep } from '../../core/operate/plan/plan.ts'
+import type { PlanReportWarning, PlanStep } from '../../operate/plan/plan.ts'
 import {
   formatPullRequestComment,
   describeUncheckedField,

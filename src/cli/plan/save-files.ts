@@ -1,4 +1,4 @@
-import type { PlanFile, PlanStep } from '../../core/operate/plan/plan.ts'
+import type { PlanFile, PlanStep } from '../../operate/plan/plan.ts'
 import { getChartMinor } from '../../core/cluster/changes/index.ts'
 
 /**

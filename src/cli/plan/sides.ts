@@ -6,7 +6,7 @@ import {
   parsePatchNumber,
   type Release,
 } from '../../core/index.ts'
-import { type ImportedRelease, importFilesAsRelease } from '../../core/exchange/import/index.ts'
+import { type ImportedRelease, importFilesAsRelease } from '../../import/index.ts'
 import { type NamedText, type PathOrText, type ReadingIo } from '../command.ts'
 import { addDependencyVersions } from '../input/read-files.ts'
 import { UsageError } from '../usage-error.ts'

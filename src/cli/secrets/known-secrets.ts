@@ -5,7 +5,7 @@ import {
   minSecretCharacters,
   SecretRedactor,
 } from '../../core/cluster/secrets/index.ts'
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import { findNestedSecrets, listEscapedAndEncodedForms } from './find-secrets.ts'
 
 // The last line of defence against printing a secret: it collects the secrets in a command's inputs, and

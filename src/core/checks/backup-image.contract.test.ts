@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { buildBackupJobManifest, defaultBackupJob } from '../chart/generators/backup-job.ts'
 import { isUneditedManifest } from '../chart/generators/unedited.ts'
-import { runbookCase } from '../operate/runbook/runbook-case.fixture.ts'
+import { runbookCase } from '../../operate/runbook/runbook-case.fixture.ts'
 
 const current = buildBackupJobManifest({ ...defaultBackupJob, store: 'sqlite' })
 const released = current.replace(/\{\{ \.Chart\.Version.*/, '{{ .Chart.Version }}')

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { runbookCase } from '../operate/runbook/runbook-case.fixture.ts'
-import { buildRunbook } from '../operate/runbook/runbook.ts'
+import { runbookCase } from '../../operate/runbook/runbook-case.fixture.ts'
+import { buildRunbook } from '../../operate/runbook/runbook.ts'
 import type { JsonObject } from '../text/json.ts'
 
 const exportKubeConfig = { additionalSecrets: [{ name: 'a', namespace: 'argocd' }] }

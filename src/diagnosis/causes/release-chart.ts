@@ -1,4 +1,4 @@
-import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
+import { isVclusterChart } from '../../import/vcluster-chart-name.ts'
 import type { ProblemInvestigation } from '../case.ts'
 import { mayBeInNamespace } from '../evidence/clusters.ts'
 import type { OutputSection, ParsedOutput } from '../evidence/evidence.ts'

@@ -1,4 +1,4 @@
-import type { RunbookBlock } from '../../core/operate/runbook/runbook.ts'
+import type { RunbookBlock } from '../../operate/runbook/runbook.ts'
 import type { ProblemInvestigation } from '../case.ts'
 import { canShowRootCause } from '../cause-proof.ts'
 import { identifyReleaseChart } from '../causes/release-chart.ts'

@@ -2,7 +2,7 @@ import type { ReleaseChart } from '../causes/release-chart.ts'
 import type { InstallerDetails } from '../../core/index.ts'
 import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts'
 import { findHelmRecordNamespace } from '../../core/exchange/installers/tools.ts'
-import type { RunbookBlock } from '../../core/operate/runbook/runbook.ts'
+import type { RunbookBlock } from '../../operate/runbook/runbook.ts'
 import {
   buildShellCommand,
   type PrintedCommand,
@@ -19,7 +19,7 @@ import {
   etcdctl,
   getDefaultEtcdAccess,
   selectEtcdMember,
-} from '../../core/operate/runbook/stores/etcd-access.ts'
+} from '../../operate/runbook/stores/etcd-access.ts'
 import { keepIfValidWord } from './command-words.ts'
 import { showLogPseudoCommand } from './template-words.ts'
 

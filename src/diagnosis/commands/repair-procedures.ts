@@ -1,11 +1,11 @@
-import { addWrongClusterGuards } from '../../core/operate/runbook/host-guard.ts'
-import { addGitOpsPause } from '../../core/operate/runbook/installers.ts'
-import type { RunbookBlock } from '../../core/operate/runbook/runbook.ts'
+import { addWrongClusterGuards } from '../../operate/runbook/host-guard.ts'
+import { addGitOpsPause } from '../../operate/runbook/installers.ts'
+import type { RunbookBlock } from '../../operate/runbook/runbook.ts'
 import {
   buildMemberBackupBlocks,
   buildReplaceMemberBlocks,
-} from '../../core/operate/runbook/stores/etcd-members.ts'
-import { buildEtcdBackupBlocks } from '../../core/operate/runbook/stores/etcd.ts'
+} from '../../operate/runbook/stores/etcd-members.ts'
+import { buildEtcdBackupBlocks } from '../../operate/runbook/stores/etcd.ts'
 import { type CommandContext, getDiagnosedEtcdAccess } from './command-context.ts'
 import type { RepairStep } from '../symptoms/symptom.ts'
 

@@ -7,7 +7,7 @@ import {
 } from '../../core/exchange/installers/shared/operations.ts'
 import { t, translate } from '../../i18n/index.ts'
 import type { RepairStep } from '../symptoms/symptom.ts'
-import type { RunbookBlock } from '../../core/operate/runbook/runbook.ts'
+import type { RunbookBlock } from '../../operate/runbook/runbook.ts'
 import { changesCluster, matchesProgramCall, type PrintedCommand } from '../../core/text/shell/command.ts'
 import { buildCommandForInstallation, type CommandContext } from './command-context.ts'
 import { fillNamePlaceholders } from './command-placeholders.ts'

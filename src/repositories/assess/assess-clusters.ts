@@ -6,11 +6,7 @@ import { type SupportStatus, getSupportStatus } from '../../core/chart/facts/sup
 import type { ChartRenderEncoders } from '../../core/text/go/encodings.ts'
 import { compareVersions, parseVersion } from '../../core/text/go/semver.ts'
 import type { RunningVirtualCluster } from '../../core/cluster/host/host-facts.ts'
-import {
-  dropHeaderVersion,
-  getVersionKnownOnlyFromHeader,
-  type ImportedRelease,
-} from '../../core/exchange/import/index.ts'
+import { dropHeaderVersion, getVersionKnownOnlyFromHeader, type ImportedRelease } from '../../import/index.ts'
 import { isConnectedToVclusterPlatform } from '../../core/checks/rules/values/licence.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { countLeadingMatches } from '../../core/text/basics.ts'

@@ -1,7 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import type { HostFacts, RunningVirtualCluster } from '../../core/cluster/host/host-facts.ts'
 import { predictHealthAfterNodeFailure } from '../../core/cluster/host/running-outcomes.ts'
-import { importFileText } from '../../core/exchange/import/index.ts'
+import { importFileText } from '../../import/index.ts'
 import { formatInlineCommand } from '../../core/text/shell/command.ts'
 import type { ImportedCluster } from '../import/imported-cluster.ts'
 import { createUniqueLabels } from '../trace/labels.ts'

@@ -1,4 +1,4 @@
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import { t } from '../../i18n/index.ts'
 import { describeInstallerChange, type InstallerChange } from '../fields/installer-report.ts'
 import type { NamedFile } from '../trace/files/identify.ts'

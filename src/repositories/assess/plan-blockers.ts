@@ -6,7 +6,7 @@ import {
   describeUncheckedVersions,
   isUpgradeUnchecked,
 } from '../../core/cluster/changes/index.ts'
-import type { Plan, PlanStep } from '../../core/operate/plan/plan.ts'
+import type { Plan, PlanStep } from '../../operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 
 // Reads from the plan of an upgrade what stands in the way of that upgrade. A plan is written for people: it

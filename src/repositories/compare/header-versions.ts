@@ -2,7 +2,7 @@ import {
   dropHeaderVersion,
   getVersionKnownOnlyFromHeader,
   canHeaderVersionCauseDowngrade,
-} from '../../core/exchange/import/index.ts'
+} from '../../import/index.ts'
 import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.ts'
 
 // A values file from the wizard states its chart version in a header comment. Nothing updates that comment on

@@ -1,4 +1,4 @@
-import { createJsonFieldReader, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
+import { createJsonFieldReader, parseKubernetesObjects } from '../../import/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { isSameJson, read } from '../../core/text/values/tree.ts'
 import type { GitOpsOwner } from '../trace/traced-cluster.ts'

@@ -1,4 +1,4 @@
-import { listTerraformDefinitions } from '../../core/exchange/import/index.ts'
+import { listTerraformDefinitions } from '../../import/index.ts'
 import { asList, type Json } from '../../core/text/json.ts'
 
 // Lists what the Terraform files of a repository define, and follows the references between these

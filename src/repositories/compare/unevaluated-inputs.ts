@@ -1,4 +1,4 @@
-import { listTerraformDefinitions } from '../../core/exchange/import/index.ts'
+import { listTerraformDefinitions } from '../../import/index.ts'
 import { findPlaceholderPaths } from '../../core/text/values/placeholders.ts'
 import { stripYamlComments } from '../trace/about-vcluster.ts'
 import { findRepositoryInstallations, type LocatedInstallation } from '../trace/installers/installer-files.ts'

@@ -1,4 +1,4 @@
-import { collectDependencyJsonByName } from '../../core/exchange/import/index.ts'
+import { collectDependencyJsonByName } from '../../import/index.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 import type { Json, JsonObject } from '../../core/text/json.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'

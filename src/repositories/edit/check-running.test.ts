@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { applyPatch, defaultConfig } from '../../core/index.ts'
-import { inputBetween } from '../../core/operate/plan/plan-between.fixture.ts'
+import { inputBetween } from '../../operate/plan/plan-between.fixture.ts'
 import { checkRunningInstaller } from './check-running.ts'
 import { filesOf, logs, release } from './files.fixture.ts'
 

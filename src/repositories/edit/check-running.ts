@@ -1,6 +1,6 @@
 import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
 import { resolveInstaller, memoizeRecent, type Config } from '../../core/index.ts'
-import { getDefaultInstallerFileName } from '../../core/operate/plan/plan.ts'
+import { getDefaultInstallerFileName } from '../../operate/plan/plan.ts'
 import { findRunningClusterInFiles } from './find-source.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import { compareInstallers } from '../fields/compare-installers.ts'

@@ -1,4 +1,4 @@
-import { describeVersionFromHeader } from '../../core/exchange/import/index.ts'
+import { describeVersionFromHeader } from '../../import/index.ts'
 import { t } from '../../i18n/index.ts'
 import { restoreStoredText, describeOtherChangedReleases, listManualInstructions } from './describe-edits.ts'
 import { findVersionLine } from './line-edits.ts'

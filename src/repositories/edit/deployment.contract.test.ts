@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { applyPatch } from '../../core/index.ts'
-import { blocksOfStep } from '../../core/operate/plan/plan-between.fixture.ts'
-import { commandsIn, wordsIn } from '../../core/operate/runbook/stores/stand-ins.fixture.ts'
+import { blocksOfStep } from '../../operate/plan/plan-between.fixture.ts'
+import { commandsIn, wordsIn } from '../../operate/runbook/stores/stand-ins.fixture.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
 import { application, filesOf, helmCommand, release, type Texts } from './files.fixture.ts'
 

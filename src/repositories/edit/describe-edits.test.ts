@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest'
 import type { JsonObject } from '../../core/index.ts'
-import { blocksOfStep, inputBetween } from '../../core/operate/plan/plan-between.fixture.ts'
-import { wordsIn } from '../../core/operate/runbook/stores/stand-ins.fixture.ts'
+import { blocksOfStep, inputBetween } from '../../operate/plan/plan-between.fixture.ts'
+import { wordsIn } from '../../operate/runbook/stores/stand-ins.fixture.ts'
 import {
   findUniqueHunks,
   listManualInstructions,

@@ -15,7 +15,7 @@ import {
   type Plan,
   type PlanInput,
   buildPlan,
-} from '../../core/operate/plan/plan.ts'
+} from '../../operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { ImportedCluster } from '../import/imported-cluster.ts'

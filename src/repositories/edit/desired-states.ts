@@ -1,7 +1,7 @@
 import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
 import { listValidNotSecretMarks } from '../../core/exchange/share/index.ts'
 import { isSameJson, type JsonObject } from '../../core/index.ts'
-import type { Plan, PlanInput } from '../../core/operate/plan/plan.ts'
+import type { Plan, PlanInput } from '../../operate/plan/plan.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { ImportedCluster } from '../import/imported-cluster.ts'
 import { type DesiredClusterState, listClustersInFiles, computeNewFileValues } from './write-back.ts'

@@ -1,4 +1,4 @@
-import { importFileText, updateInstallerFile } from '../../core/exchange/import/index.ts'
+import { importFileText, updateInstallerFile } from '../../import/index.ts'
 import {
   isSameJson,
   patchValuesText,

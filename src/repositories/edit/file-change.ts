@@ -1,5 +1,5 @@
 import { diffValues } from '../../core/index.ts'
-import { type PlanInput, buildPlan, type PlanStep } from '../../core/operate/plan/plan.ts'
+import { type PlanInput, buildPlan, type PlanStep } from '../../operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { deriveInstallerDetailsFromFiles } from '../import/installer-details.ts'
 import type { ImportedCluster } from '../import/imported-cluster.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { applyPatch, defaultConfig, type RunningReleaseState } from '../../core/index.ts'
-import { getDefaultInstallerFileName } from '../../core/operate/plan/plan.ts'
+import { getDefaultInstallerFileName } from '../../operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
 import { application, filesOf, logs, release, type Texts } from './files.fixture.ts'
 import { findRunningClusterInFiles, findFilesToEdit } from './find-source.ts'

@@ -1,5 +1,5 @@
 import { redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
-import { dropHeaderVersion, type ImportedRelease } from '../../core/exchange/import/index.ts'
+import { dropHeaderVersion, type ImportedRelease } from '../../import/index.ts'
 import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
 import {
   isSameJson,
@@ -9,7 +9,7 @@ import {
   readValues,
   type Config,
 } from '../../core/index.ts'
-import { getDefaultInstallerFileName } from '../../core/operate/plan/plan.ts'
+import { getDefaultInstallerFileName } from '../../operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { ImportedCluster } from '../import/imported-cluster.ts'

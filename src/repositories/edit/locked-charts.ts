@@ -1,4 +1,4 @@
-import type { LockedChart } from '../../core/operate/plan/plan.ts'
+import type { LockedChart } from '../../operate/plan/plan.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 

@@ -2,7 +2,7 @@ import { migrateValues } from '../../core/chart/catalog/migrate.ts'
 import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { buildPreviousRelease, estimateRunningRelease } from '../../core/cluster/changes/index.ts'
 import { getCatalogOfExactVersion, isLaterPatchOfSameMinor, type JsonObject } from '../../core/index.ts'
-import { type PlanInput, renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
+import { type PlanInput, renderReleaseWithExactChart } from '../../operate/plan/plan.ts'
 import type { ClusterWithRelease } from './relatives.ts'
 
 // The user edits one virtual cluster in the form, and can apply the same change to its "relatives". Those are

@@ -1,5 +1,5 @@
 import { findSecretsInAnyText } from '../../core/cluster/secrets/in-diffs.ts'
-import { normalizeFilePath } from '../../core/exchange/import/index.ts'
+import { normalizeFilePath } from '../../import/index.ts'
 import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
 import { memoizePerObject, readValues } from '../../core/index.ts'
 import type { YamlNode } from '../../core/text/values/syntax/nodes.ts'

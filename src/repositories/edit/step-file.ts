@@ -1,5 +1,5 @@
 import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
-import { updateInstallerFile } from '../../core/exchange/import/index.ts'
+import { updateInstallerFile } from '../../import/index.ts'
 import { setHeaderVersion } from '../../core/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { minimiseOverrides } from '../../core/text/values/coalesce.ts'

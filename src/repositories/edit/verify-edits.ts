@@ -1,4 +1,4 @@
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import { computeEffectiveValues, isSameJson, type JsonObject } from '../../core/index.ts'
 import { type ImportedCluster, listClusterFiles } from '../import/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'

@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest'
-import { inputBetween, upgradeIn } from '../../core/operate/plan/plan-between.fixture.ts'
-import { buildPlan } from '../../core/operate/plan/plan.ts'
+import { inputBetween, upgradeIn } from '../../operate/plan/plan-between.fixture.ts'
+import { buildPlan } from '../../operate/plan/plan.ts'
 import { filesOf, logs, release } from './files.fixture.ts'
 import { listClustersInFiles } from './write-back.ts'
 import { writeUpgrades } from './write-upgrades.ts'

@@ -1,4 +1,4 @@
-import type { UpgradePatch, Plan, PlanInput } from '../../core/operate/plan/plan.ts'
+import type { UpgradePatch, Plan, PlanInput } from '../../operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { ChangedFile } from './report/markdown.ts'

@@ -1,4 +1,4 @@
-import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
+import { isVclusterChart } from '../../import/vcluster-chart-name.ts'
 import type { Path } from '../../core/text/json.ts'
 import { getTracedItems, getTracedMap, getStringOrEmpty, type TracedMap } from '../trace/traced.ts'
 import type { InstallerObject } from './installer-object.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
+import { isVclusterChart } from '../../import/vcluster-chart-name.ts'
 import { getBaseName } from '../../core/text/basics.ts'
 import type { Path } from '../../core/text/json.ts'
 import { isTracedTrue, getStringOrEmpty } from '../trace/traced.ts'

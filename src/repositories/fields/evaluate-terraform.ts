@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { setArgumentNames } from '../../core/exchange/import/terraform/terraform-set.ts'
+import { setArgumentNames } from '../../import/terraform/terraform-set.ts'
 import { getStringOrEmpty, walkTracedLeaves } from '../trace/traced.ts'
 import {
   describePreservedSettings,

@@ -1,4 +1,4 @@
-import { applyHelmfileInheritance } from '../../core/exchange/import/release-maps/helmfile.ts'
+import { applyHelmfileInheritance } from '../../import/release-maps/helmfile.ts'
 import type { Json, Path } from '../../core/text/json.ts'
 import { isSameJson } from '../../core/text/values/tree.ts'
 import { toNormalizedPath } from '../trace/repository.ts'

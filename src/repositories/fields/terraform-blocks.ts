@@ -1,4 +1,4 @@
-import type { TerraformDefinition } from '../../core/exchange/import/result.ts'
+import type { TerraformDefinition } from '../../import/result.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { getStringOrEmpty } from '../trace/traced.ts'
 import type { NamedFile } from '../trace/files/identify.ts'

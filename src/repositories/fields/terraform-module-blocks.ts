@@ -1,5 +1,5 @@
-import { type HclBody, parseHclBody } from '../../core/exchange/import/terraform/hcl.ts'
-import type { TerraformDefinition } from '../../core/exchange/import/result.ts'
+import { type HclBody, parseHclBody } from '../../import/terraform/hcl.ts'
+import type { TerraformDefinition } from '../../import/result.ts'
 import { isObject, type Json, type JsonObject } from '../../core/text/json.ts'
 import { indexTextPositions } from '../../core/text/values/positions.ts'
 

@@ -4,7 +4,7 @@ import { t } from '../../i18n/index.ts'
 import { findDataLocation } from '../../core/cluster/changes/index.ts'
 import { type RenderedRelease, findStoreWorkload } from '../../core/cluster/changes/rendered-release.ts'
 import { getReleaseStore } from '../../core/cluster/changes/effects/stores.ts'
-import { type ImportedRelease, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
+import { type ImportedRelease, parseKubernetesObjects } from '../../import/index.ts'
 import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
 import { read } from '../../core/text/values/tree.ts'
 

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { type ImportedRelease, type ImportResult, importFileText } from '../../core/exchange/import/index.ts'
+import { type ImportedRelease, type ImportResult, importFileText } from '../../import/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { inputLimits } from '../../core/text/values/limits.ts'
 import { toNormalizedPath } from '../trace/index.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import type { ImportFailure } from '../../core/exchange/import/index.ts'
+import type { ImportFailure } from '../../import/index.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { toNormalizedPath } from '../trace/index.ts'
 import type { RepositoryWithFiles } from './evaluate-files.ts'

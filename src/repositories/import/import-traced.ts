@@ -10,7 +10,7 @@ import {
   importMergedValues,
   buildFluxPostRendererNote,
   type ValueLocator,
-} from '../../core/exchange/import/index.ts'
+} from '../../import/index.ts'
 import {
   type TracedCluster,
   getTracedValue,

@@ -1,4 +1,4 @@
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../import/index.ts'
 import { listClusterFilePaths, type TracedCluster } from '../trace/traced-cluster.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 

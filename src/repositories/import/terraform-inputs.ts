@@ -3,7 +3,7 @@ import {
   findModuleCalls,
   readSoleTfvarsFile,
   collectVariablesAndLocals,
-} from '../../core/exchange/import/index.ts'
+} from '../../import/index.ts'
 import type { Json, InstallerDetails } from '../../core/index.ts'
 import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 import { toNormalizedPath } from '../trace/index.ts'

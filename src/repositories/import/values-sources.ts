@@ -1,8 +1,4 @@
-import {
-  wrapFileAsPseudoObject,
-  parseKubernetesObjects,
-  normalizeFilePath,
-} from '../../core/exchange/import/index.ts'
+import { wrapFileAsPseudoObject, parseKubernetesObjects, normalizeFilePath } from '../../import/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 

@@ -2,7 +2,7 @@ import { isObject, type Json, type JsonObject } from '../../core/text/json.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
 import { getAtPath } from '../../core/text/values/tree.ts'
 import { parseYaml } from '../../core/text/values/yaml.ts'
-import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
+import { isVclusterChart } from '../../import/vcluster-chart-name.ts'
 
 // Guesses from a file's text whether it has to do with vCluster, so that the rest of a repository is neither
 // parsed nor reported. There are two tests:

@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
-import { importText } from '../../core/exchange/import/index.ts'
+import { importText } from '../../import/index.ts'
 import { app, chartFields, holder, object, release } from './find-clusters.fixture.ts'
 import { evaluateRepository, toPlainJson } from './index.ts'
 
-const folder = join(import.meta.dirname, '../../core/exchange/import/cases')
+const folder = join(import.meta.dirname, '../../import/cases')
 const label = 'controlPlane.statefulSet.labels.a'
 const labels = (value: string): string => `{controlPlane: {statefulSet: {labels: {a: ${value}}}}}`
 const parameters = (list: string): string => app('team', `${chartFields}, helm: {parameters: [${list}]}`)

@@ -1,6 +1,6 @@
 import type { ReleaseOwner, InstallerId } from '../../core/index.ts'
-import type { ImportNote, InstalledBy, ReleaseDefinition } from '../../core/exchange/import/result.ts'
-import type { ObjectFieldReader } from '../../core/exchange/import/objects/object-fields.ts'
+import type { ImportNote, InstalledBy, ReleaseDefinition } from '../../import/result.ts'
+import type { ObjectFieldReader } from '../../import/objects/object-fields.ts'
 import type { Json, JsonObject, Path } from '../../core/text/json.ts'
 import {
   type FileLine,

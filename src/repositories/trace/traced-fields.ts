@@ -1,4 +1,4 @@
-import type { ObjectFieldReader } from '../../core/exchange/import/objects/object-fields.ts'
+import type { ObjectFieldReader } from '../../import/objects/object-fields.ts'
 import {
   getTracedValue,
   getTracedItems,

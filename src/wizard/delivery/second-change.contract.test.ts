@@ -16,8 +16,8 @@ import {
   installerTraitsById,
   type Config,
 } from '../../core/index.ts'
-import { commandsIn } from '../../core/operate/runbook/stores/stand-ins.fixture.ts'
-import { listProgramCalls } from '../../core/operate/runbook/write.ts'
+import { commandsIn } from '../../operate/runbook/stores/stand-ins.fixture.ts'
+import { listProgramCalls } from '../../operate/runbook/write.ts'
 import { afterGitApply, changeInFiles } from '../../repositories/edit/file-change.setup.ts'
 import { listClustersInFiles } from '../../repositories/index.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'

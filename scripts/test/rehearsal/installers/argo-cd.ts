@@ -10,9 +10,9 @@ import {
   type JsonObject,
   toSetOrUnsetEdit,
 } from '../../../../src/core/index.ts'
-import { planBetween } from '../../../../src/core/operate/plan/plan-between.fixture.ts'
-import { runbookCase } from '../../../../src/core/operate/runbook/runbook-case.fixture.ts'
-import { buildRunbook } from '../../../../src/core/operate/runbook/runbook.ts'
+import { planBetween } from '../../../../src/operate/plan/plan-between.fixture.ts'
+import { runbookCase } from '../../../../src/operate/runbook/runbook-case.fixture.ts'
+import { buildRunbook } from '../../../../src/operate/runbook/runbook.ts'
 import { splitDottedPath } from '../../../../src/core/text/values/tree.ts'
 import { typed, viewOf } from '../../../../src/wizard/actions/wander.fixture.ts'
 import { delivered } from '../../../../src/wizard/delivery/deliver.fixture.ts'

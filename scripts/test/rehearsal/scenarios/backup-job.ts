@@ -5,8 +5,8 @@ import {
   defaultBackupJob,
 } from '../../../../src/core/chart/generators/backup-job.ts'
 import { listBackupJobChecks } from '../../../../src/core/cluster/needs/backup-job.ts'
-import { runbookCase } from '../../../../src/core/operate/runbook/runbook-case.fixture.ts'
-import { buildRunbook } from '../../../../src/core/operate/runbook/runbook.ts'
+import { runbookCase } from '../../../../src/operate/runbook/runbook-case.fixture.ts'
+import { buildRunbook } from '../../../../src/operate/runbook/runbook.ts'
 import type { JsonObject } from '../../../../src/core/text/json.ts'
 import type { State } from '../judge.ts'
 import { retry } from '../programs.ts'

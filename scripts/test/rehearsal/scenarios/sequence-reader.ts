@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { RunbookBlock, RunbookCommandBlock } from '../../../../src/core/operate/runbook/write.ts'
+import type { RunbookBlock, RunbookCommandBlock } from '../../../../src/operate/runbook/write.ts'
 import type { Stage } from '../stage.ts'
 import { bucketKeys } from '../stores/bucket.ts'
 import { followBlocks } from '../user.ts'

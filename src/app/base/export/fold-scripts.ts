@@ -1,5 +1,5 @@
 import { listMutatingCommands } from '../../../core/text/shell/excerpt.ts'
-import type { RunbookBlock, RunbookCommandBlock } from '../../../core/operate/plan/plan.ts'
+import type { RunbookBlock, RunbookCommandBlock } from '../../../operate/plan/plan.ts'
 import type { ScriptFold } from '../../../ui/Commands.tsx'
 
 // In Apply and the runbook, a long command (a "script") is folded: the user sees only its title and the lines

@@ -12,7 +12,7 @@ import {
   identityMethods,
   parseServiceAccount,
   type ServiceAccount,
-} from '../../../core/operate/runbook/cloud-identity.ts'
+} from '../../../operate/runbook/cloud-identity.ts'
 import { LabelledTextInput } from '../../base/components/LabelledInput.tsx'
 import { buildValidationRules } from '../../base/form/field.ts'
 import { pageForm } from '../../base/form/form.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runbookCase } from '../../operate/runbook/runbook-case.fixture.ts'
+import { runbookCase } from '../../../operate/runbook/runbook-case.fixture.ts'
 
 test('the Secret for external etcd has one row, which creates it with the CA', async () => {
   const tls = { caFile: '/etcd/ca.crt', certFile: '/etcd/tls.crt', keyFile: '/etcd/tls.key' }

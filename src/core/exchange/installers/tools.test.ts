@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { chaptersOf } from '../../operate/runbook/stores/stand-ins.fixture.ts'
+import { chaptersOf } from '../../../operate/runbook/stores/stand-ins.fixture.ts'
 import { targetInput } from './shared/target-input.fixture.ts'
 import { buildArgoFiles } from './argo-cd/files.ts'
 import { installerSupportById } from './tools.ts'

@@ -3,7 +3,7 @@ import { mergeRepeatedKeys } from '../../text/merge/merge-repeated-keys.ts'
 import { loadCatalog } from '../../chart/catalog/load-catalog.ts'
 import { buildMergeFix } from '../../checks/text-findings.ts'
 import { placePaste, mayWrapSettings, mergeWrappedSettings } from './place-paste.ts'
-import { importText } from '../import/import-text.ts'
+import { importText } from '../../../import/import-text.ts'
 
 const catalog = await loadCatalog('0.36')
 const chart036 = { schema: catalog?.schema ?? {}, defaults: catalog?.defaults ?? {} }

@@ -10,7 +10,7 @@ import {
   type ChangedValueRow,
   type RenderedRelease,
 } from '../../../core/cluster/changes/index.ts'
-import type { Plan } from '../../../core/operate/plan/plan.ts'
+import type { Plan } from '../../../operate/plan/plan.ts'
 import {
   findInstallerHeadline,
   type InstallerReport,

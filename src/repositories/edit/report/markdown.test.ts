@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { renderedState } from '../../../core/cluster/changes/rendered-release.fixture.ts'
-import { runbookBlock } from '../../../core/operate/runbook/write.ts'
+import { runbookBlock } from '../../../operate/runbook/write.ts'
 import { computeHunks } from './diff-hunks.ts'
 import {
   type ChangedFile,

@@ -5,9 +5,9 @@ import {
   buildChangeRows,
   describeUncheckedVersions,
 } from '../../../core/cluster/changes/index.ts'
-import { formatRunbookMarkdown } from '../../../core/operate/runbook/markdown.ts'
+import { formatRunbookMarkdown } from '../../../operate/runbook/markdown.ts'
 import { PrivateTextRedactor } from '../../../core/cluster/secrets/index.ts'
-import type { ImportedRelease } from '../../../core/exchange/import/index.ts'
+import type { ImportedRelease } from '../../../import/index.ts'
 import { redactTextAndCopies } from '../../../core/exchange/share/index.ts'
 import { formatPath } from '../../../core/text/values/tree.ts'
 import {

@@ -1,5 +1,5 @@
-import { type End, inputBetween } from '../../../core/operate/plan/plan-between.fixture.ts'
-import { buildPlan } from '../../../core/operate/plan/plan.ts'
+import { type End, inputBetween } from '../../../operate/plan/plan-between.fixture.ts'
+import { buildPlan } from '../../../operate/plan/plan.ts'
 import { emptyInstallerReport, type InstallerReport } from '../../fields/installer-report.ts'
 import type { PlannedChange } from './describe-change.ts'
 

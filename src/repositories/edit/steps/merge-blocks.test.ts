@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { commandsIn, wordsIn } from '../../../core/operate/runbook/stores/stand-ins.fixture.ts'
-import { listProgramCalls, type RunbookBlock, runbookBlock } from '../../../core/operate/runbook/write.ts'
+import { commandsIn, wordsIn } from '../../../operate/runbook/stores/stand-ins.fixture.ts'
+import { listProgramCalls, type RunbookBlock, runbookBlock } from '../../../operate/runbook/write.ts'
 import { buildShellCommand } from '../../../core/text/shell/command.ts'
 import { runCommands } from '../../../core/text/shell/run-commands.setup.ts'
 import { wrapRawShellText } from '../../../core/text/shell/compose.ts'

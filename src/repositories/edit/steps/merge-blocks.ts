@@ -1,5 +1,5 @@
-import type { PlanStep } from '../../../core/operate/plan/plan.ts'
-import { type RunbookBlock, runbookBlock } from '../../../core/operate/runbook/write.ts'
+import type { PlanStep } from '../../../operate/plan/plan.ts'
+import { type RunbookBlock, runbookBlock } from '../../../operate/runbook/write.ts'
 import { t } from '../../../i18n/index.ts'
 import { type ClusterNames, parameterizeBlock } from './shared-scripts.ts'
 import { type CommonBlocks, isCommandBlock, wrapCommandsInScripts } from './wrap-common-commands.ts'

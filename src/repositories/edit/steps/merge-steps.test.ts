@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { applyPatch } from '../../../core/index.ts'
-import type { PlanStep } from '../../../core/operate/plan/plan.ts'
+import type { PlanStep } from '../../../operate/plan/plan.ts'
 import { spawnSync } from '../../../testing/child-process.setup.ts'
 import { afterGitApply, changeInFiles } from '../file-change.setup.ts'
 import { filesOf, helmCommand, type Texts } from '../files.fixture.ts'

@@ -1,5 +1,5 @@
-import type { PlanStep } from '../../../core/operate/plan/plan.ts'
-import { type RunbookBlock, runbookBlock } from '../../../core/operate/runbook/write.ts'
+import type { PlanStep } from '../../../operate/plan/plan.ts'
+import { type RunbookBlock, runbookBlock } from '../../../operate/runbook/write.ts'
 import { findTemplate } from '../../../core/text/shell/template.ts'
 import { t } from '../../../i18n/index.ts'
 import { type ClusterBlocks, formatClusterLabels, mergeStepBlocks } from './merge-blocks.ts'

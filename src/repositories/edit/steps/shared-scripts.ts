@@ -1,5 +1,5 @@
-import { buildReleaseExistsGuard } from '../../../core/operate/runbook/host-guard.ts'
-import type { RunbookBlock, RunbookCommandBlock } from '../../../core/operate/runbook/write.ts'
+import { buildReleaseExistsGuard } from '../../../operate/runbook/host-guard.ts'
+import type { RunbookBlock, RunbookCommandBlock } from '../../../operate/runbook/write.ts'
 import type { PrintedCommand } from '../../../core/text/shell/command.ts'
 import {
   assignShellVariable,

@@ -1,9 +1,5 @@
-import { isRecoveryStep, type PlanStep } from '../../../core/operate/plan/plan.ts'
-import {
-  type RunbookBlock,
-  type RunbookCommandBlock,
-  runbookBlock,
-} from '../../../core/operate/runbook/write.ts'
+import { isRecoveryStep, type PlanStep } from '../../../operate/plan/plan.ts'
+import { type RunbookBlock, type RunbookCommandBlock, runbookBlock } from '../../../operate/runbook/write.ts'
 import { changesCluster } from '../../../core/text/shell/command.ts'
 import { declarePlaceholderVariable } from '../../../core/text/shell/compose.ts'
 import { t } from '../../../i18n/index.ts'

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { readArgoReleaseName } from '../../../core/exchange/import/objects/argo-helm-call.ts'
-import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
+import { readArgoReleaseName } from '../../../import/objects/argo-helm-call.ts'
+import { isVclusterChart } from '../../../import/vcluster-chart-name.ts'
 import { buildFolder } from '../build-folder.ts'
 import {
   type TracedCluster,

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { readArgoParameters } from '../../../core/exchange/import/objects/argo-helm-call.ts'
-import { parseSetOption } from '../../../core/exchange/import/helm-set.ts'
+import { readArgoParameters } from '../../../import/objects/argo-helm-call.ts'
+import { parseSetOption } from '../../../import/helm-set.ts'
 import { isEncryptedText } from '../encrypted.ts'
 import type { TracedCluster, UnreadableValuesSource } from '../traced-cluster.ts'
 import { toNormalizedPath, type Repository } from '../repository.ts'

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { encodeUtf8 } from '../../../core/text/go/encodings.ts'
-import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
+import { isVclusterChart } from '../../../import/vcluster-chart-name.ts'
 import { type ChartDependency, type ParsedChart, readChart } from '../../../core/chart/package/chart.ts'
 import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import { listFilesRecursively, toNormalizedPath, type Repository } from '../repository.ts'

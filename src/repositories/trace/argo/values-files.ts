@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { type ArgoSource, fillArgoVariables } from '../../../core/exchange/import/objects/argo-helm-call.ts'
+import { type ArgoSource, fillArgoVariables } from '../../../import/objects/argo-helm-call.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
 import { toNormalizedPath, type Repository } from '../repository.ts'
 import {

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { isSubchartEnabled, satisfiesVersionConstraint } from '../../../core/chart/package/values.ts'
-import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
+import { isVclusterChart } from '../../../import/vcluster-chart-name.ts'
 import { reportExternalChartIfRelevant } from '../external-charts.ts'
 import { toNormalizedPath, type Repository } from '../repository.ts'
 import type { TracedCluster, WrapperInputs } from '../traced-cluster.ts'

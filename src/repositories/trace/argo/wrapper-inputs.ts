@@ -1,4 +1,4 @@
-import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
+import { isVclusterChart } from '../../../import/vcluster-chart-name.ts'
 import type { Json, JsonObject, Path } from '../../../core/text/json.ts'
 import { formatPath, getAtPath } from '../../../core/text/values/tree.ts'
 import { listFilesRecursively, type Repository, toNormalizedPath } from '../repository.ts'

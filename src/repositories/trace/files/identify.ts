@@ -1,4 +1,4 @@
-import { type ImportResult, importFileText } from '../../../core/exchange/import/index.ts'
+import { type ImportResult, importFileText } from '../../../import/index.ts'
 import { jsonDefinesVcluster, textDefinesVcluster, mayConcernVcluster } from '../about-vcluster.ts'
 import { getAtPath } from '../../../core/text/values/tree.ts'
 import { readValues } from '../../../core/text/values/yaml.ts'

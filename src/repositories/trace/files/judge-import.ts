@@ -1,4 +1,4 @@
-import type { ImportedRelease, ImportFailure, ImportResult } from '../../../core/exchange/import/index.ts'
+import type { ImportedRelease, ImportFailure, ImportResult } from '../../../import/index.ts'
 import { isObject, type JsonObject } from '../../../core/text/json.ts'
 import { hasVclusterWord, textDefinesVcluster } from '../about-vcluster.ts'
 import {

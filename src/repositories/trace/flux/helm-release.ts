@@ -3,8 +3,8 @@ import {
   readFluxChart,
   readFluxReleaseSettings,
   readFluxObjectReference,
-} from '../../../core/exchange/import/objects/flux-helm-call.ts'
-import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
+} from '../../../import/objects/flux-helm-call.ts'
+import { isVclusterChart } from '../../../import/vcluster-chart-name.ts'
 import { evaluateRepositoryChart } from '../argo/evaluate-chart.ts'
 import { NotEvaluatedError, EvaluatorLimitationError } from '../argo/not-evaluated.ts'
 import { isChartFolder, mergeFilesThenOverrides } from '../argo/repository-chart.ts'

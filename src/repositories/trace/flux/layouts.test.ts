@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { hasExternalPlaceholder } from '../../../core/text/values/placeholders.ts'
-import { importFileText } from '../../../core/exchange/import/index.ts'
+import { importFileText } from '../../../import/index.ts'
 import {
   evaluate,
   fluxEntryPoint,

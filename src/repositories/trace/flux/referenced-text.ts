@@ -1,4 +1,4 @@
-import type { ValuesReference } from '../../../core/exchange/import/objects/flux-helm-call.ts'
+import type { ValuesReference } from '../../../import/objects/flux-helm-call.ts'
 import { createUnreadableTextPlaceholder } from '../encrypted.ts'
 import { metadataNamespacePath } from '../repository.ts'
 import { getTracedValue, getStringOrEmpty, type TracedMap, type TracedString } from '../traced.ts'

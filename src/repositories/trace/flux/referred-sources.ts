@@ -1,4 +1,4 @@
-import { readFluxObjectReference } from '../../../core/exchange/import/objects/flux-helm-call.ts'
+import { readFluxObjectReference } from '../../../import/objects/flux-helm-call.ts'
 import type { Path } from '../../../core/text/json.ts'
 import { createTracedFieldReader } from '../traced-fields.ts'
 import { getTracedMap, getStringOrEmpty, type TracedMap } from '../traced.ts'

@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import { parseSetOption } from '../../../core/exchange/import/index.ts'
+import { parseSetOption } from '../../../import/index.ts'
 import {
   buildTargetPathOption,
   orderFluxValuesReferences,
   type ValuesReference,
-} from '../../../core/exchange/import/objects/flux-helm-call.ts'
+} from '../../../import/objects/flux-helm-call.ts'
 import type { Json } from '../../../core/text/json.ts'
 import { hasUnreadableTextPlaceholder, replaceEncryptedValues } from '../encrypted.ts'
 import type { TracedCluster, UnreadableValuesSource } from '../traced-cluster.ts'

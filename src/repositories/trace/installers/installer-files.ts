@@ -5,7 +5,7 @@ import {
   createMissingValuesNote,
   findInstallationsInFile,
   maxLoopInstances,
-} from '../../../core/exchange/import/index.ts'
+} from '../../../import/index.ts'
 import { mayConcernVcluster } from '../about-vcluster.ts'
 import type { JsonObject } from '../../../core/text/json.ts'
 import { unrollLoopOverValuesFiles } from './file-loops.ts'

@@ -1,4 +1,4 @@
-import { moduleFolderExpressionPattern } from '../../../core/exchange/import/index.ts'
+import { moduleFolderExpressionPattern } from '../../../import/index.ts'
 import { toNormalizedPath } from '../index.ts'
 import { hasExternalPlaceholder } from '../../../core/text/values/placeholders.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'

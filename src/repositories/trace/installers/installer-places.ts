@@ -1,8 +1,4 @@
-import {
-  type LineSpan,
-  createImportedValuesLocator,
-  type Installation,
-} from '../../../core/exchange/import/index.ts'
+import { type LineSpan, createImportedValuesLocator, type Installation } from '../../../import/index.ts'
 import { chartVersionCommentPrefix } from '../../../core/text/values/comments/file-header.ts'
 import { type FileLine, type TracedValue, type TracedMap, traceJson } from '../index.ts'
 import { isObject, type Json, type JsonObject, asList, type Path } from '../../../core/text/json.ts'

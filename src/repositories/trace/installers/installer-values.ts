@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { applySetOptions, type ImportNote, readTemplatedValues } from '../../../core/exchange/import/index.ts'
+import { applySetOptions, type ImportNote, readTemplatedValues } from '../../../import/index.ts'
 import { mergeValuesInOrder } from '../../../core/text/values/coalesce.ts'
 import type { JsonObject } from '../../../core/text/json.ts'
 import { createYamlLocator } from '../../../core/text/values/locate.ts'

@@ -1,4 +1,4 @@
-import type { Installation } from '../../../core/exchange/import/index.ts'
+import type { Installation } from '../../../import/index.ts'
 import type { FileSpan } from './installer-places.ts'
 
 // Leaves out the installations of "self-contained" files. An installation is a command or block that installs

@@ -1,4 +1,4 @@
-import { findModuleCalls, wrapFileAsPseudoObject } from '../../../core/exchange/import/index.ts'
+import { findModuleCalls, wrapFileAsPseudoObject } from '../../../import/index.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
 import type { JsonObject } from '../../../core/text/json.ts'
 import { groupItems } from '../../../core/text/values/group-by.ts'

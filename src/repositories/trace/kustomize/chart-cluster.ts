@@ -1,4 +1,4 @@
-import { isVclusterChart } from '../../../core/exchange/import/vcluster-chart-name.ts'
+import { isVclusterChart } from '../../../import/vcluster-chart-name.ts'
 import { evaluateRepositoryChart } from '../argo/evaluate-chart.ts'
 import { isChartFolder } from '../argo/repository-chart.ts'
 import {

@@ -12,7 +12,7 @@ import {
   isUneditedManifest,
   type Config,
 } from '../../../core/index.ts'
-import { buildRunbook } from '../../../core/operate/runbook/runbook.ts'
+import { buildRunbook } from '../../../operate/runbook/runbook.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
 import {
   acted,

@@ -6,9 +6,9 @@ import {
   diagnoseInput,
   loadDiagnosisReferenceData,
 } from '../../../../diagnosis/index.ts'
-import { planBetween } from '../../../operate/plan/plan-between.fixture.ts'
-import { runbookCase } from '../../../operate/runbook/runbook-case.fixture.ts'
-import { type RunbookBlock, type Runbook, buildRunbook } from '../../../operate/runbook/runbook.ts'
+import { planBetween } from '../../../../operate/plan/plan-between.fixture.ts'
+import { runbookCase } from '../../../../operate/runbook/runbook-case.fixture.ts'
+import { type RunbookBlock, type Runbook, buildRunbook } from '../../../../operate/runbook/runbook.ts'
 import { callFaults } from '../../../text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../../text/shell/run-commands.setup.ts'
 import type { InstallerId } from '../../../tool-names.ts'

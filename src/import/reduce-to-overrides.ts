@@ -1,0 +1,145 @@
+import { t } from '../i18n/index.ts'
+import { type Catalog, chartMinorsNewestStableFirst } from '../core/chart/catalog/catalog.ts'
+import { loadCatalog } from '../core/chart/catalog/load-catalog.ts'
+import type { KnownSettingsTree } from '../core/chart/catalog/lifetimes.ts'
+import { setOwnProperty, isObject, type Json, type JsonObject } from '../core/text/json.ts'
+import { minimiseOverrides } from '../core/text/values/coalesce.ts'
+import { diffValues, getAtPath } from '../core/text/values/tree.ts'
+import type { FoundRelease } from './found-release.ts'
+import { listCompatibleMinors, findBestMatchingChart } from './versions/minors.ts'
+import {
+  type ImportedRelease,
+  type ImportNote,
+  createCautionNote,
+  createMissingValuesNote,
+} from './result.ts'
+import { formatChartVersion } from '../core/text/formats/minor.ts'
+import type { LegacyDistro } from '../core/chart/legacy/row.ts'
+
+// Reduces imported values to overrides (the values that differ from the chart defaults) and picks the chart
+// version for them. It handles the values format since chart 0.20; the folder `legacy` converts the earlier
+// one.
+
+/** What is known about the chart that the values are imported for. */
+export interface ImportChartHints {
+  /** The minor version that the caller of the import asks for. */
+  readonly requestedMinor: string | null
+  /** The minor version that the imported text names, if we support it. */
+  readonly minorInText: string | null
+  /** The distribution that the caller names. Only the conversion of values before 0.20 uses it. */
+  readonly requestedLegacyDistro: LegacyDistro | undefined
+  /** All settings, each with the chart versions that have it. */
+  readonly knownSettings: KnownSettingsTree
+}
+
+/** Overrides in the format since chart 0.20, with the minor version that they are meant for. */
+export type ImportedOverrides = Pick<
+  ImportedRelease,
+  'ok' | 'values' | 'targetMinor' | 'convertedFromDistro' | 'notes'
+>
+
+interface Reduction {
+  readonly overrides: JsonObject
+  /** The minor version whose defaults the overrides are relative to. */
+  readonly minor: string
+  readonly notes: readonly ImportNote[]
+}
+
+/**
+ * No chart renders without these sections. When Helm prints the complete values, one section is near the
+ * start and the other near the end. A missing section therefore shows that the text was cut off.
+ */
+const requiredSectionPaths = [
+  ['controlPlane', 'advanced'],
+  ['sync', 'toHost'],
+]
+
+/** Returns the overrides of a release. If its values include the chart defaults, those are removed. */
+export async function reduceReleaseToOverrides(
+  { values, includesChartDefaults }: FoundRelease,
+  hints: ImportChartHints,
+): Promise<ImportedOverrides> {
+  if (!includesChartDefaults) {
+    const targetMinor =
+      hints.requestedMinor ?? hints.minorInText ?? (await findBestMatchingChart(values, hints.knownSettings))
+    return { ok: true, values, targetMinor, convertedFromDistro: null, notes: [] }
+  }
+  const isCutOff = requiredSectionPaths.some((path) => getAtPath(values, path) === undefined)
+  const reduceValues = isCutOff ? reduceCutOffValues : reduceCompleteValues
+  const { overrides, minor, notes } = await reduceValues(values, hints)
+  const targetMinor = hints.requestedMinor ?? minor
+  return { ok: true, values: overrides, targetMinor, convertedFromDistro: null, notes }
+}
+
+/**
+ * Removes the defaults from values that were not copied completely. The missing settings keep their defaults.
+ */
+async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): Promise<Reduction> {
+  const minor = hints.minorInText ?? (await findBestMatchingChart(values, hints.knownSettings))
+  const catalog = await loadCatalog(minor)
+  const overrides = minimiseOverrides(catalog?.defaults ?? {}, values)
+  const message = t`These values are incomplete: a part was cut off. The defaults of chart ${formatChartVersion(minor)} are used for it.`
+  return { overrides, minor, notes: [createMissingValuesNote(message)] }
+}
+
+/**
+ * Removes the defaults from complete values. If the text names no chart version, the version with the most
+ * similar defaults is assumed.
+ */
+async function reduceCompleteValues(allValues: JsonObject, hints: ImportChartHints): Promise<Reduction> {
+  const catalog = await findClosestCatalog(allValues, await listPossibleMinors(allValues, hints))
+  const minor = catalog?.minor ?? chartMinorsNewestStableFirst[0] ?? ''
+  const overrides = catalog
+    ? minimiseOverrides(catalog.defaults, addNullsForMissingDefaults(catalog.defaults, allValues))
+    : allValues
+  const message =
+    hints.minorInText === null
+      ? t`These values include the defaults. They are closest to the defaults of chart ${formatChartVersion(minor)}, so only the differences from them are kept.`
+      : t`These values include the defaults. Only the differences from the defaults of chart ${formatChartVersion(minor)} are kept.`
+  return { overrides, minor, notes: [createCautionNote(message)] }
+}
+
+/** Lists the minor versions that the values may come from, newest first and release candidates last. */
+async function listPossibleMinors(values: JsonObject, hints: ImportChartHints): Promise<readonly string[]> {
+  if (hints.minorInText !== null) return [hints.minorInText]
+  const compatibleMinors = listCompatibleMinors(values, hints.knownSettings)
+  if (compatibleMinors.length > 0) return compatibleMinors
+  return [
+    ...new Set([...chartMinorsNewestStableFirst, await findBestMatchingChart(values, hints.knownSettings)]),
+  ]
+}
+
+/** Finds the chart whose defaults differ least from the values. In a tie, the first of `minors` wins. */
+async function findClosestCatalog(allValues: JsonObject, minors: readonly string[]): Promise<Catalog | null> {
+  const catalogs = await Promise.all(minors.map(loadCatalog))
+  let closestCatalog: Catalog | null = null
+  let fewestDifferences = Infinity
+  for (const catalog of catalogs) {
+    if (!catalog) continue
+    const differenceCount = diffValues(catalog.defaults, allValues).length
+    if (differenceCount < fewestDifferences) {
+      closestCatalog = catalog
+      fewestDifferences = differenceCount
+    }
+  }
+  return closestCatalog
+}
+
+/**
+ * Adds a null for each default that the full values lack, because that is how an override removes a default.
+ */
+function addNullsForMissingDefaults(defaults: JsonObject, allValues: JsonObject): JsonObject {
+  const result: Record<string, Json> = {}
+  for (const [key, value] of Object.entries(allValues)) {
+    const defaultValue = getAtPath(defaults, [key])
+    // A null that is the default itself is not an override.
+    if (value === null && defaultValue === null) continue
+    const areBothMaps = isObject(value) && isObject(defaultValue)
+    setOwnProperty(result, key, areBothMaps ? addNullsForMissingDefaults(defaultValue, value) : value)
+  }
+  for (const [key, defaultValue] of Object.entries(defaults)) {
+    const isDefaultMissing = defaultValue !== null && !Object.hasOwn(allValues, key)
+    if (isDefaultMissing) setOwnProperty(result, key, null)
+  }
+  return result
+}

@@ -1,0 +1,82 @@
+import { t } from '../../../i18n/index.ts'
+import type { Finding } from '../../../core/checks/engine/rule.ts'
+import { type ChangeEffect, summariseEffect, isRenderFailure } from '../../../core/cluster/changes/effect.ts'
+import { type RenderedRelease, getChartMinor } from '../../../core/cluster/changes/rendered-release.ts'
+import { describeRejectedOldValues } from '../../../core/cluster/changes/rejected-values.ts'
+import { runbookBlock } from '../../runbook/write.ts'
+import type { PlanStep } from '../input.ts'
+import { isBeyondOurEngine } from '../../../core/text/go/helm-error.ts'
+
+// The steps that an upgrade plan shows instead of commands when the change cannot be made. An effect is a
+// consequence that the change would have for the running virtual cluster, such as a loss of data.
+
+/** Returns the step that lists why Helm rejects the new values. */
+export const buildRejectedValuesStep = ({ helmRejections }: RenderedRelease): PlanStep => ({
+  id: 'fix-values',
+  title: isBeyondOurEngine(helmRejections[0])
+    ? t`The wizard cannot render this`
+    : t`Fix the values that Helm rejects`,
+  blocks: runbookBlock.list(helmRejections.map(({ message }) => message)),
+})
+
+/** Returns null if the chart accepts the old values. */
+export function buildRejectedOldValuesStep(runningRelease: RenderedRelease): PlanStep | null {
+  const text = describeRejectedOldValues(runningRelease)
+  if (text === null) return null
+  return {
+    id: 'find-running-values',
+    title: t`Find the values that run`,
+    blocks: [runbookBlock.warning(text), runbookBlock.text(t`A rollback needs those values too.`)],
+  }
+}
+
+/**
+ * Returns the step for damage that is caused by a change in the user's other files, and not by the chart or
+ * its values. An example is a namespace that would be pruned.
+ */
+export const buildHarmfulFilesStep = ({ name }: ChangeEffect): PlanStep => ({
+  id: name,
+  title: t`Do not make this change`,
+  blocks: [runbookBlock.text(summariseEffect(name))],
+})
+
+/** Returns the step for a harmful effect that no setting can avoid. */
+const buildImpossibleChangeStep = ({ name }: ChangeEffect): PlanStep => ({
+  id: name,
+  title: t`Do not make this change`,
+  blocks: [
+    runbookBlock.text(summariseEffect(name)),
+    runbookBlock.text(
+      t`No setting makes this change possible. Create a second virtual cluster, migrate the workloads, then delete this one.`,
+    ),
+  ],
+})
+
+/**
+ * Returns the steps that explain why the virtual cluster cannot be upgraded to `newRelease`.
+ * @param unavoidableEffects the harmful effects that the plan cannot remove by correcting the values itself
+ */
+export function buildImpossibleUpgradeSteps(
+  newRelease: RenderedRelease,
+  unavoidableEffects: readonly ChangeEffect[],
+  errorFindings: readonly Finding[],
+): readonly PlanStep[] {
+  // If the chart merely refuses the values, the user can still change them by hand. Any other effect makes
+  // the upgrade impossible.
+  const effectsWithoutRemedy = unavoidableEffects.filter((effect) => !isRenderFailure(effect))
+  if (effectsWithoutRemedy.length > 0) return effectsWithoutRemedy.map(buildImpossibleChangeStep)
+  const rejectionsOrErrors = newRelease.helmRejections.length > 0 ? newRelease.helmRejections : errorFindings
+  const reasons = rejectionsOrErrors.map(({ message }) => message)
+  return [
+    {
+      id: 'fix-running',
+      title: t`Do not upgrade to ${getChartMinor(newRelease)} yet`,
+      blocks: [
+        runbookBlock.text(
+          t`That version has errors with the running values. Change these settings first, then plan the upgrade again.`,
+        ),
+        ...runbookBlock.list(reasons),
+      ],
+    },
+  ]
+}

@@ -1,0 +1,86 @@
+import { t } from '../../../i18n/index.ts'
+import type { Finding } from '../../../core/checks/engine/rule.ts'
+import { getChartMinorNumber, type RenderedRelease } from '../../../core/cluster/changes/rendered-release.ts'
+import { listEnabledProFeatures } from '../../../core/cluster/topology/pro-features.ts'
+import { installerSupportById } from '../../../core/exchange/installers/tools.ts'
+import { buildPlatformConnection } from '../../../core/exchange/installers/shared/connect-platform.ts'
+import { formatPath } from '../../../core/text/values/tree.ts'
+import { buildLicenceBlocks } from '../../runbook/install.ts'
+import { type RunbookBlock, runbookBlock } from '../../runbook/write.ts'
+import { findFindingsOnlyInRelease } from '../findings.ts'
+import { type PlanInput, type PlannedUpgrade, type PlanStep, getPrintedNames } from '../input.ts'
+import { formatPlanEdit } from '../upgrades.ts'
+
+// Builds the steps of a plan that come before the backup of an upgrade: providing a licence, and resolving
+// new warnings. An upgrade leads from one "state", a chart version with its values, to the next.
+
+/** Returns the step that provides a licence, if the upgrade adds features that need one. */
+export function buildLicenceSteps(input: PlanInput, { from, to }: PlannedUpgrade): readonly PlanStep[] {
+  const oldFeatures = listLicensedFeatures(from)
+  const addsFeature = listLicensedFeatures(to).some((feature) => !oldFeatures.includes(feature))
+  if (!addsFeature) return []
+  const platformConnection = buildPlatformConnection(installerSupportById[input.installer.tool], {
+    values: to.effectiveValues,
+    chartMinor: getChartMinorNumber(to),
+    release: getPrintedNames(input),
+  })
+  if (!platformConnection) return []
+  const hasLicenceAlready = oldFeatures.length > 0
+  const blocks = hasLicenceAlready
+    ? [
+        runbookBlock.text(
+          `${platformConnection.reason}. ${t`Confirm that your licence includes all of these.`}`,
+        ),
+      ]
+    : buildLicenceBlocks(platformConnection)
+  return [{ id: 'licence', title: platformConnection.title, blocks }]
+}
+
+function listLicensedFeatures(state: RenderedRelease): readonly string[] {
+  const features = listEnabledProFeatures({
+    values: state.effectiveValues,
+    chartMinor: getChartMinorNumber(state),
+  })
+  return features.map(({ name }) => name)
+}
+
+/** Returns the step with the warnings that first appear in this upgrade, if there are any. */
+export function buildWarningSteps(
+  input: PlanInput,
+  upgrade: PlannedUpgrade,
+  earlierUpgrades: readonly PlannedUpgrade[],
+): readonly PlanStep[] {
+  // The label names the version that the upgrade reaches, such as `0.31`. It is empty if no version changes.
+  const changesOnlyValues = upgrade.targetVersionLabel === ''
+  if (changesOnlyValues) return []
+  const earlierStates = [input.runningRelease, ...earlierUpgrades.map(({ to }) => to)]
+  // Other steps of the plan correct the errors that a new chart brings. No step does that for a new version
+  // of Kubernetes, so such an upgrade lists findings of every severity.
+  const isKubernetesOnlyUpgrade = upgrade.kubernetesOnlyEdit !== undefined
+  const findings = findFindingsOnlyInRelease(input, upgrade.to, ...earlierStates).filter(
+    ({ severity }) => severity === 'warning' || isKubernetesOnlyUpgrade,
+  )
+  if (findings.length === 0) return []
+  const blocks = findings.flatMap((finding) => [
+    runbookBlock.warning(finding.message),
+    ...buildFixBlocks(input, finding),
+  ])
+  const title = findings.some(({ severity }) => severity === 'error')
+    ? t`Do not upgrade to ${upgrade.targetVersionLabel} until these errors are fixed`
+    : t`Before ${upgrade.targetVersionLabel}: resolve its warnings`
+  return [{ id: 'warnings', title, blocks }]
+}
+
+/** Lists the edits that fix a finding. If there are none, names its setting. */
+function buildFixBlocks(input: PlanInput, finding: Finding): readonly RunbookBlock[] {
+  const { fix } = finding
+  const edits = fix?.patch.edits ?? []
+  if (fix && edits.length > 0) {
+    return [
+      runbookBlock.introduction(t`${fix.title}, from this version on:`),
+      ...runbookBlock.list(edits.map((edit) => formatPlanEdit(input, edit))),
+    ]
+  }
+  const [mainPath] = finding.paths
+  return mainPath ? [runbookBlock.text(t`The setting is ${formatPath(mainPath)}.`)] : []
+}

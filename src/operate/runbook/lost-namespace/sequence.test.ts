@@ -1,0 +1,131 @@
+import { expect, test } from 'vitest'
+import { scratchMachine, type Texts } from '../../../core/text/shell/scratch-machine.setup.ts'
+import { sampleValues } from '../sample-values.fixture.ts'
+import { chaptersOf, withBackupJob } from '../stores/stand-ins.fixture.ts'
+import { runbookCase } from '../runbook-case.fixture.ts'
+import { buildRecovery } from '../runbook.ts'
+
+/**
+ * The volume `old.CLAIM` is from that claim. A claim has `$BOUND.CLAIM`, and the old one once it is
+ * recreated.
+ */
+const kubectl = `
+  case "$*" in
+    config*) echo "\${CURRENT-CONTEXT}" ;;
+    'get sts,'* | 'get pv --'*) echo found ;;
+    'get namespace '*) echo "\${NAMESPACE-}" ;;
+    'get statefulset/'*) echo "\${STATE-1,}" ;;
+    *claimRef.namespace*) case $3 in foreign.*) echo other ;; *) echo team ;; esac ;;
+    *claimRef.name*) echo "\${3#*.}" ;;
+    'get pv '*status.phase*) echo Released ;;
+    'get pvc/'*) if [ -e deleted ]; then echo "\${REBOUND-old}.\${2#*/}"; else echo "\${BOUND-old}.\${2#*/}"; fi ;;
+    'delete pvc/'*) : > deleted ;;
+  esac`
+
+async function run(title: string, variables: Texts, store = 'embedded SQLite') {
+  const script = (await chaptersOf(store)).chapter('lost-namespace').scriptOf(title)
+  const { ok, err, calls } = scratchMachine({}, { kubectl }).run(script, {
+    VOLUMES: 'old.data-shop-0',
+    ...variables,
+  })
+  return {
+    ok,
+    err,
+    changes: calls.join('\n').match(/(?:patch pv |delete pvc)\S+|replicas=\d|"Retain"/g) ?? [],
+  }
+}
+
+test.each([
+  ['SQLite', {}],
+  ['SQLite with S3', withBackupJob({ store: 'sqlite', storage: 's3', bucket: 's3://ab' })],
+  ['etcd with a volume', withBackupJob({}, sampleValues['deployed etcd']?.[0])],
+])('for %s, it asks for each variable, erases no volume and needs no other section', async (_, values) => {
+  const { all, words } = (await chaptersOf(values)).chapter('lost-namespace')
+  const script = all.join('\n')
+  const used = new Set(script.match(/(?<=\$\{?)(?!ZSH_)[A-Z_]+/g))
+  expect(new Set(script.match(/^[A-Z_]+(?==)/gm))).toEqual(used)
+  expect(all[0]).toBe("HOST_CONTEXT='CONTEXT'")
+  expect(script).not.toContain('"Delete"')
+  expect(words).not.toMatch(/"(?:Restore"|Install|Before you start)/)
+})
+
+test('the namespace is not created a second time for a licence', async () => {
+  const { script } = (await chaptersOf({ snapshots: { auto: { schedule: '0 3 * * *' } } })).chapter(
+    'lost-namespace',
+  )
+  expect(script.match(/create (?:namespace|secret)/g)).toEqual(['create namespace', 'create secret'])
+})
+
+test.each<[Texts, string, string?]>([
+  [{ VOLUMES: 'old.web foreign.data-shop-0' }, 'not from team'],
+  [{ VOLUMES: 'old.web older.web' }, 'the same claim'],
+  [{ VOLUMES: 'old.data-shop-etcd-0 old.data-shop-etcd-2' }, 'all etcd members', 'deployed etcd'],
+  [{ NAMESPACE: 'Terminating' }, 'still being deleted'],
+  [{ CURRENT: 'production' }, 'HOST_CONTEXT'],
+])('no volume is reserved with %j', async (variables, reason, store = 'embedded SQLite') => {
+  expect(await run('Reserve', variables, store)).toEqual({
+    ok: false,
+    err: expect.stringContaining(reason),
+    changes: [],
+  })
+})
+
+const replaced = [
+  'replicas=0',
+  'patch pv new.data-shop-0',
+  '"Retain"',
+  'delete pvc/data-shop-0',
+  'replicas=1',
+]
+
+test.each<[string, Texts, boolean, string[]]>([
+  ['only checks a claim with the old volume', {}, true, []],
+  ['keeps the volume of a new claim', { BOUND: 'new' }, true, replaced],
+  ['fails if the claim gets a new volume again', { BOUND: 'new', REBOUND: 'newer' }, false, replaced],
+  ['ends an interrupted run', { STATE: '0,' }, true, ['replicas=0', 'replicas=1']],
+  ['does not start on half-restored data', { STATE: '0,true' }, false, []],
+  ['keeps the claim if no volume can replace it', { VOLUMES: 'old.web' }, false, []],
+])('the switch %s', async (_, variables, ...expected) => {
+  const { ok, changes } = await run('Switch', variables)
+  expect([ok, changes.filter((change) => !change.includes('old.'))]).toEqual(expected)
+})
+
+test('the restore refuses to replace the data on a reused volume', async () => {
+  expect(await run('Replace all data', {})).toEqual({
+    ok: false,
+    err: expect.stringContaining('newer than the backup'),
+    changes: [],
+  })
+  expect((await run('Replace all data', { BOUND: 'new' })).err).not.toContain('newer than the backup')
+})
+
+test('a surviving store is checked and backed up before a block of its own lifts the guard', async () => {
+  const { all } = (await chaptersOf({})).chapter('lost-namespace')
+  expect(all).toContain('unset VOLUMES')
+  expect(all.join('\n').match(/pods,secrets|snapshot create|^unset VOLUMES|vcluster restore/gm)).toEqual([
+    'pods,secrets',
+    'snapshot create',
+    'unset VOLUMES',
+    'vcluster restore',
+  ])
+})
+
+test.each([{ wrapper: 'vcluster' }, { valuesFiles: ['a.yaml', 'b.yaml'] }, { areInputsKnown: false }])(
+  'a release with %j is not installed from one file and the plain chart',
+  async (details) => {
+    const installer = { tool: 'helm', name: 'a', namespace: 'a', ...details } as const
+    const input = await runbookCase('0.36', {
+      cluster: { previous: { chart: '0.36', values: {}, installer } },
+    })
+    expect(JSON.stringify(buildRecovery(input)).match(/helm install|your usual way/g)).toEqual([
+      'your usual way',
+    ])
+  },
+)
+
+test('with synced PersistentVolumes, a Pending claim is recreated, because reserving again cannot help', async () => {
+  const { words } = (
+    await chaptersOf({ sync: { toHost: { persistentVolumes: { enabled: true } } } })
+  ).chapter('lost-namespace')
+  expect(words).toContain('recreate the claim without volumeName')
+})

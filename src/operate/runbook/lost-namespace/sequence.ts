@@ -1,0 +1,237 @@
+import { t } from '../../../i18n/index.ts'
+import {
+  addPauseIfNeeded,
+  buildScheduledRestoreBlocks,
+  buildStoreRestoreBlocks,
+  describeRestoredPrivateNodes,
+  usesVolumeSnapshots,
+  buildStoreBackupBlocks,
+} from '../back-up.ts'
+import { addKubeContextGuards, addWrongClusterGuards, buildKubeContextPrompt } from '../host-guard.ts'
+import { buildInstallSection } from '../install.ts'
+import { buildRolloutWaits } from '../installers.ts'
+import { isEffectiveSettingTrue, type RunbookContext } from '../runbook-context.ts'
+import { buildBackupNamePrompt } from '../stores/procedure.ts'
+import { buildPutCertificatesBackBlocks } from '../stores/saved-certificates.ts'
+import { type RunbookBlock, type RunbookSection, runbookBlock, listProgramCalls } from '../write.ts'
+import { buildCopyBackupsBlocks } from './copy-backups.ts'
+import { buildRecreateNamespaceBlocks } from './namespace.ts'
+import {
+  addReusedStoreGuard,
+  buildSwitchVolumesBlock,
+  listDataClaims,
+  buildListVolumesBlock,
+  buildReserveVolumesBlocks,
+} from './surviving-volumes.ts'
+import { matchesProgramCall, commandAfterDoubleDash } from '../../../core/text/shell/command.ts'
+import { buildConnectCommand } from '../../../core/exchange/installers/shared/commands.ts'
+import { shellCode } from '../../../core/text/shell/compose.ts'
+import { getConfiguredInstaller } from '../../../core/exchange/installers/tools.ts'
+
+// The runbook's section "The namespace is gone": one sequence that needs no other section. What returns and
+// what is lost was measured with vCluster 0.37.0-rc.1.
+
+/** An incomplete store has survived, but lacks objects that only a backup has. */
+type StoreOutcome = 'lost' | 'survived' | 'incomplete'
+
+export interface RecoveryPart {
+  readonly blocks: readonly RunbookBlock[]
+  /** The outcomes that need this part. Without them, it comes before the outcome is known. */
+  readonly outcomes?: readonly StoreOutcome[]
+  /** What the user knows after this part. */
+  readonly reveals?: 'survival' | 'completeness'
+}
+
+export const getRecoveryTitle = (): string => t`The namespace is gone`
+
+export function buildLostNamespaceSection(context: RunbookContext): RunbookSection | null {
+  const blocks = buildRecoveryParts(context).flatMap((part) => part.blocks)
+  return blocks.length > 0 ? { id: 'lost-namespace', title: getRecoveryTitle(), blocks } : null
+}
+
+/** Returns none unless the backing store is SQLite or deployed etcd, and can be restored. */
+export function buildRecoveryParts(context: RunbookContext): readonly RecoveryPart[] {
+  const { store } = context.topology
+  if (store !== 'sqlite' && store !== 'deployed-etcd') return []
+  const restoreBlocks = chooseRestoreBlocks(context)
+  if (restoreBlocks.length === 0) return []
+  const parts: readonly RecoveryPart[] = [
+    { blocks: buildOpeningBlocks(context), reveals: 'survival' },
+    {
+      outcomes: ['survived', 'incomplete'],
+      blocks: [
+        runbookBlock.text(t`If the backing store survived, choose its volumes and those of your workloads.`),
+      ],
+    },
+    {
+      outcomes: ['lost'],
+      blocks: [
+        runbookBlock.text(
+          t`If the backing store is lost, choose only the volumes of your workloads. If there are none, go to step 3.`,
+        ),
+      ],
+    },
+    { outcomes: ['lost', 'survived', 'incomplete'], blocks: buildPreparationBlocks(context) },
+    // Only a reader who sees both branches needs this.
+    { outcomes: [], blocks: [runbookBlock.text(t`If the backing store is lost, continue with step 9.`)] },
+    { outcomes: ['survived', 'incomplete'], blocks: buildReuseStoreBlocks(context), reveals: 'completeness' },
+    { outcomes: ['incomplete'], blocks: buildAllowRestoreBlocks(context) },
+    {
+      outcomes: ['lost', 'incomplete'],
+      blocks: [
+        runbookBlock.step(9, t`Restore a backup`),
+        runbookBlock.warning(
+          t`Use a backup from before the deletion. All changes since that backup are lost.`,
+        ),
+        ...addPauseIfNeeded(context, addReusedStoreGuard(context, restoreBlocks)),
+        ...buildFinalChecks(context),
+      ],
+    },
+  ]
+  return parts.map((part) => ({
+    ...part,
+    blocks: addWrongClusterGuards(
+      context,
+      addKubeContextGuards(context, part.blocks, { isAlreadyAsked: true }),
+    ),
+  }))
+}
+
+function buildOpeningBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const claims = listDataClaims(context)
+  return [
+    ...runbookBlock.list([
+      t`Deleting the namespace erased its volumes, including one with backups, unless the PersistentVolume had the reclaim policy Retain. "Retention policy" in Persistence does not prevent that.`,
+      t`Objects return from the volume of the backing store, which may lack some, or from a backup. Pods without a controller may be lost, and Services get new addresses.`,
+      t`Old kubeconfigs and tokens need the old certificates.`,
+    ]),
+    runbookBlock.text(
+      t`Run the steps in order, in one terminal. They also apply after an accidental uninstall.`,
+    ),
+    ...(context.context === undefined ? [buildKubeContextPrompt()] : []),
+    runbookBlock.step(1, t`Copy the backups to a safe place`),
+    ...buildCopyBackupsBlocks(context),
+    runbookBlock.step(2, t`Choose among the volumes that survived`),
+    buildListVolumesBlock(context.config.release.namespace, context.context),
+    runbookBlock.text(
+      claims.length > 1
+        ? t`etcd survived only if the list has an old volume for every member: ${claims.join(', ')}.`
+        : t`The backing store survived if the list has an old volume for ${claims.join(', ')}.`,
+    ),
+  ]
+}
+
+function buildPreparationBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  return [
+    ...buildReserveVolumesBlocks(context),
+    runbookBlock.step(3, t`Prepare the namespace`),
+    ...buildRecreateNamespaceBlocks(context),
+    // Before the installation, because a reused volume brings its workloads back within seconds.
+    ...(context.distro === 'k8s' ? buildPutCertificatesBackBlocks(context) : []),
+    runbookBlock.step(4, t`Install again`),
+    ...buildReinstallBlocks(context),
+  ]
+}
+
+const createsNamespace = (block: RunbookBlock): boolean =>
+  listProgramCalls([block]).some((call) => matchesProgramCall(call, 'kubectl create namespace'))
+
+function buildReinstallBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const config = { ...context.config, release: { ...context.config.release, isUpgrade: false } }
+  const { wrapper, isRendered, areInputsKnown, valuesFiles = [] } = getConfiguredInstaller(config)
+  // The commands of Install give one file to the plain chart, which could start another backing store.
+  const hasMoreInputs =
+    wrapper !== undefined || isRendered || areInputsKnown === false || valuesFiles.length > 1
+  const installBlocks = hasMoreInputs
+    ? [runbookBlock.text(t`Install it in your usual way, with all its files.`)]
+    : (buildInstallSection({ ...context, config })?.blocks ?? [])
+  return [
+    runbookBlock.text(
+      t`Use the same name, namespace, version and values as before. If you, Argo CD or Flux have already installed it, only wait for the pods.`,
+    ),
+    ...installBlocks.filter((block) => !createsNamespace(block)),
+    // A restore stops the control plane. If that has not issued the certificates yet, etcd can never start.
+    runbookBlock.titledCommand(
+      t`Wait for the pods`,
+      buildRolloutWaits(context),
+      t`"not found": it is not installed yet, so repeat this.`,
+    ),
+  ]
+}
+
+function buildReuseStoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const listObjects = commandAfterDoubleDash(
+    'kubectl',
+    'get',
+    'pods,secrets,configmaps,services,pvc,ingresses',
+    '--all-namespaces',
+  )
+  return [
+    runbookBlock.step(5, t`If the backing store survived, use it`),
+    runbookBlock.text(
+      t`If a new claim already has another volume, the block stops the control plane, sets that volume to Retain and replaces the claim. Otherwise, it only checks.`,
+    ),
+    ...addPauseIfNeeded(context, [buildSwitchVolumesBlock(context)]),
+    runbookBlock.step(6, t`Check the surviving store`),
+    runbookBlock.warning(
+      t`Secrets, ConfigMaps, Services, claims and other synced objects may be missing. vCluster deletes them from its store during an uninstall. Before Kubernetes 1.33, it can also do so while the namespace is deleted.`,
+    ),
+    runbookBlock.titledCommand(
+      t`List the objects that may be affected`,
+      buildConnectCommand(context.config, listObjects),
+      t`This only reads. Compare the lists with what you had deployed. A pod that does not start may lack a Secret, a ConfigMap or a claim. Running pods do not prove that their Services exist.`,
+    ),
+    runbookBlock.text(
+      t`If something is missing, first apply it again, from Git or with its Helm chart. That keeps all later changes, and a claim with its old name gets its reserved volume. A chart may generate a new password, which does not fit the old data.`,
+    ),
+    ...buildFinalChecks(context),
+    runbookBlock.text(t`If nothing is missing any more, the recovery ends here.`),
+  ]
+}
+
+function buildAllowRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  return [
+    runbookBlock.step(7, t`If objects are still missing, back up the surviving store`),
+    runbookBlock.warning(
+      t`A restore brings back the objects of an older backup, but loses all later changes. The backup that you take now is your only way back.`,
+    ),
+    ...buildStoreBackupBlocks(context),
+    runbookBlock.step(8, t`Allow the restore`),
+    runbookBlock.introduction(
+      t`The restore refuses to overwrite a chosen volume. Only if the backup above has succeeded, run:`,
+    ),
+    runbookBlock.command(shellCode`unset VOLUMES`),
+  ]
+}
+
+function chooseRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const scheduledBlocks = buildScheduledRestoreBlocks(context)
+  if (scheduledBlocks.length > 0) {
+    const note = t`Replace NAME with the path of the newest copy from before the deletion, as step 1 printed it. The file of a manual backup works too.`
+    return [buildBackupNamePrompt(note), ...scheduledBlocks]
+  }
+  const manualBlocks = buildStoreRestoreBlocks(context)
+  if (manualBlocks.length === 0 || !usesVolumeSnapshots(context)) return manualBlocks
+  return [
+    runbookBlock.warning(
+      t`The VolumeSnapshots were deleted too. You can restore only if their VolumeSnapshotContent had Retain: import that snapshot under its old name before the restore.`,
+    ),
+    ...manualBlocks,
+  ]
+}
+
+function buildFinalChecks(context: RunbookContext): readonly RunbookBlock[] {
+  const items = isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])
+    ? [describeRestoredPrivateNodes()]
+    : [
+        isEffectiveSettingTrue(context, ['sync', 'toHost', 'persistentVolumes', 'enabled'])
+          ? t`A claim stays Pending, because it asks for a renamed volume: delete the claim and its pod, and recreate the claim without volumeName. It then gets the volume that you reserved in step 2.`
+          : t`A claim stays Pending: reserve its volume as in step 2. If that is gone, delete the claim and its pod, and recreate them.`,
+        t`A workload was deployed again, and has an empty volume: scale it to 0, recreate its claim, and scale it up. This erases the new volume, so first copy what you need from it.`,
+        t`Restart workloads that read the addresses of Services from their environment.`,
+      ]
+  return [
+    runbookBlock.text(t`Then connect to the virtual cluster, and check your workloads:`),
+    ...runbookBlock.list(items),
+  ]
+}

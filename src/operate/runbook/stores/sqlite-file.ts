@@ -1,0 +1,179 @@
+import { t } from '../../../i18n/index.ts'
+import { buildExecCommandForImage } from '../../../core/chart/facts/image-programs.ts'
+import {
+  buildShellCommand,
+  type PrintedCommand,
+  redirectFromFile,
+  toInputFileArgument,
+} from '../../../core/text/shell/command.ts'
+import {
+  assignShellVariable,
+  buildExitTrap,
+  buildFailFastSubshell,
+  buildShellAssertion,
+  chainCommands,
+  shellCode,
+} from '../../../core/text/shell/compose.ts'
+import type { RunbookContext } from '../runbook-context.ts'
+import { kubectl, type RunbookBlock, runbookBlock, buildGetIfExistsCommand } from '../write.ts'
+import { sqliteFolder } from './damaged-database.ts'
+import { buildHelperPod } from './helper-pod.ts'
+import {
+  backupToRestoreVariable,
+  buildCreateObjectCommand,
+  buildRemoveRestoringMarkCommand,
+  buildScaleWorkloadCommand,
+  buildStartControlPlaneAfterRestore,
+  buildStopControlPlaneForRestore,
+  incompleteBackupMessage,
+  buildReadRestoreStateCommand,
+  type TemporaryPod,
+} from './procedure.ts'
+import { buildSyncerMappingsTest } from './snapshot-archive.ts'
+import {
+  buildCliRestoreCommands,
+  buildDeleteEarlierRestoreCommand,
+  buildLabelFirstClaimCommands,
+  describeCliRestoreResult,
+  describeSnapshotRestore,
+} from './snapshots.ts'
+import { buildClaimFromTemplate, listStoreClaims } from './volumes.ts'
+
+// Restores SQLite from a file on the user's machine, by way of the volume of the control plane. The files of
+// the backup job cannot be restored from their address, because `vcluster snapshot get` does not recognise
+// them. Measured with vCluster 0.37.0-rc.1.
+
+const backupFile = toInputFileArgument(backupToRestoreVariable)
+const fileOnVolume = `${sqliteFolder}/restore.tar.gz`
+
+const fileChecks = [
+  buildShellAssertion(
+    buildShellCommand('gzip -t', backupFile),
+    'the file is missing or damaged. Download it again, or choose another backup.',
+  ),
+  buildShellAssertion(buildSyncerMappingsTest(backupFile), `${incompleteBackupMessage} Choose another one.`),
+]
+
+/** Returns the instructions to restore the file `$BACKUP`; empty if the data is not on a volume claim. */
+export function buildSqliteFileRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const { controlPlane } = context
+  const [claimName] = listStoreClaims(context)
+  if (claimName === undefined) return []
+  const helperPod = buildHelperPod(context, controlPlane, claimName, sqliteFolder)
+  const script = buildFailFastSubshell(
+    ...fileChecks,
+    ...buildLabelFirstClaimCommands(context),
+    ...buildRestartTrapCommands(context, claimName, helperPod),
+    ...buildStopControlPlaneForRestore(context),
+    buildDeleteEarlierRestoreCommand(context),
+    // Only now, because a waiting control plane would start on the empty volume.
+    ...buildRecreateClaimCommands(context, claimName),
+    ...buildCopyFileCommands(context, helperPod),
+    // These replace the trap with one that keeps the control plane stopped.
+    ...buildCliRestoreCommands(context, `container://${fileOnVolume}`),
+    ...buildStartControlPlaneAfterRestore(context),
+    kubectl(
+      context,
+      'exec',
+      controlPlane.kindAndName,
+      ['--container', controlPlane.containerName],
+      buildExecCommandForImage('vcluster', 'rm', fileOnVolume),
+    ),
+  )
+  return [
+    runbookBlock.text(
+      `${t`Use a vCluster CLI of the same minor version as the chart.`} ${describeSnapshotRestore(context)}`,
+    ),
+    runbookBlock.text(
+      t`It first checks that the file is complete, but cannot detect a corrupt object. It then copies the file to the volume, which needs free space for three times the unpacked backup. If it stops up to here, no data has changed, and a control plane that was ready starts again.`,
+    ),
+    runbookBlock.titledCommand(t`Replace all data with the backup file`, script, describeCliRestoreResult()),
+  ]
+}
+
+/** Sets `$claim` to the phase of the claim, followed by a time if it is being deleted. */
+function buildReadClaimStateCommand(context: RunbookContext, claimName: string): PrintedCommand {
+  const output = 'jsonpath={.status.phase}{.metadata.deletionTimestamp}'
+  return assignShellVariable('claim', buildGetIfExistsCommand(context, `pvc/${claimName}`, output))
+}
+
+/**
+ * A missing image or a full volume shows only once the control plane has stopped. This trap ends that outage,
+ * if the control plane was ready, no earlier restore is unfinished, and the claim stays.
+ */
+function buildRestartTrapCommands(
+  context: RunbookContext,
+  claimName: string,
+  helperPod: TemporaryPod,
+): readonly PrintedCommand[] {
+  const { controlPlane } = context
+  const restart = chainCommands(
+    buildRemoveRestoringMarkCommand(context),
+    buildScaleWorkloadCommand(context, controlPlane, controlPlane.replicas),
+  )
+  return [
+    buildReadRestoreStateCommand(context, '.status.readyReplicas'),
+    buildReadClaimStateCommand(context, claimName),
+    buildExitTrap(
+      helperPod.deleteCommand,
+      shellCode`if test "$state,$claim" = 1,,Bound; then ${restart}; fi`,
+    ),
+  ]
+}
+
+function buildRecreateClaimCommands(context: RunbookContext, claimName: string): readonly PrintedCommand[] {
+  const { dataVolume } = context
+  const claimRef = `pvc/${claimName}`
+  const waitForDeletion = kubectl(context, 'wait', claimRef, ['--for', 'delete'], ['--timeout', '5m'])
+  const existsTest = shellCode`test -n "$found"`
+  // The size and class of a claim that the user has created are not known here.
+  const claim =
+    dataVolume?.kind === 'claims' && buildClaimFromTemplate(context, dataVolume.templateName, claimName)
+  return [
+    shellCode`case "$claim" in *Z) ${waitForDeletion} ;; esac`,
+    assignShellVariable('found', buildGetIfExistsCommand(context, claimRef, 'name')),
+    claim
+      ? shellCode`${existsTest} || ${buildCreateObjectCommand(context, JSON.stringify(claim))}`
+      : buildShellAssertion(
+          existsTest,
+          `the claim ${claimName} is gone. Create it now, and run the block again.`,
+        ),
+  ]
+}
+
+const runScript = (script: string) => buildExecCommandForImage('busybox', 'sh', '-ec', script, fileOnVolume)
+
+function buildCopyFileCommands(context: RunbookContext, helperPod: TemporaryPod): readonly PrintedCommand[] {
+  const { kindAndName } = helperPod
+  return [
+    buildShellAssertion(
+      chainCommands(...helperPod.startCommands),
+      'the pod for the copy did not start. Provide its image, or see the events of the namespace. Then run the block again.',
+      kubectl(context, 'get', kindAndName, ['--ignore-not-found']),
+    ),
+    // The old database stays, beside the file, the new database and its log.
+    shellCode`needed=$(($(${buildShellCommand('gzip -dc', backupFile)} | wc -c) * 3 / 1024))`,
+    assignShellVariable(
+      'disk',
+      kubectl(context, 'exec', kindAndName, runScript(`rm -f "$0"; df -Pk ${sqliteFolder}`)),
+    ),
+    shellCode`free=$(echo "$disk" | awk 'NR == 2 { print $4 }')`,
+    buildShellAssertion(
+      shellCode`test "$free" -gt "$needed"`,
+      'the volume has too little free space. Expand its claim, and run the block again.',
+      shellCode`echo "Needed: $needed KiB. Free: $free KiB." >&2`,
+    ),
+    buildShellAssertion(
+      kubectl(
+        context,
+        'exec',
+        kindAndName,
+        ['--stdin'],
+        runScript('umask 077; cat > "$0"; gzip -t "$0"'),
+        redirectFromFile(backupFile),
+      ),
+      'the file was not copied completely. Run the block again.',
+    ),
+    helperPod.deleteCommand,
+  ]
+}
