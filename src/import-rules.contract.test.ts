@@ -506,9 +506,8 @@ const entryPoints = new Set([
   'repositories/assess/upgrade-targets.ts',
 ])
 
-const isCore = (file: string): boolean => file.startsWith('core/')
-const isBehindEntry = (file: string): boolean =>
-  /^(?:core|diagnosis|import|operate|repositories)\//.test(file)
+const isBesideCore = (file: string): boolean => /^(?:diagnosis|import|operate|repositories)\//.test(file)
+const isBehindEntry = (file: string): boolean => file.startsWith('core/') || isBesideCore(file)
 
 function violation(file: string, item: Import): string | null {
   const layer = layerOf(file)
@@ -517,7 +516,7 @@ function violation(file: string, item: Import): string | null {
     ? layerOf(item.file) === layer ||
       layer.may === 'coreLayers' ||
       layer.may.includes(layerOf(item.file)?.folder ?? '') ||
-      (layer.may.includes('core') && entryPoints.has(item.file) && !(isCore(file) && !isCore(item.file))) ||
+      (layer.may.includes('core') && entryPoints.has(item.file)) ||
       sharedCore(item.file) ||
       (/^(?:core\/(?!text\/)|diagnosis|import|operate|repositories)/.test(file) &&
         item.file.startsWith('core/text/'))
@@ -571,11 +570,10 @@ test('a layer of the core imports only lower layers and the shared modules', () 
   expect(upwards).toEqual([])
 })
 
-test('the core imports neither the diagnosis nor repositories', () => {
-  const uses = [...graph].filter(
-    ([file, imports]) =>
-      isCore(file) && imports.some((item) => isBehindEntry(item.file ?? '') && !isCore(item.file ?? '')),
-  )
+test('core and wizard import nothing from diagnosis, import, operate or repositories, not even types', () => {
+  const uses = [...graph]
+    .filter(([file]) => /^(?:core|wizard)\//.test(file))
+    .filter(([, imports]) => imports.some(({ file }) => isBesideCore(file ?? '')))
   expect(uses.map(([file]) => file)).toEqual([])
 })
 
