@@ -36,6 +36,8 @@ export type ExitCode = 0 | 1 | 2
 export interface CliCommand {
   readonly help: string
   readonly options: OptionTable
+  /** The words that a shell offers after the command's name. */
+  readonly argumentChoices?: readonly string[] | undefined
   /** @throws UsageError */
   run(args: readonly string[], io: Io): Promise<ExitCode>
 }

@@ -19,6 +19,11 @@ export interface ListedCommand {
 
 export const commands: readonly ListedCommand[] = [
   {
+    name: 'init',
+    summary: 'print a new values file, as the page would give it',
+    load: async () => (await import('./init/init.ts')).initCommand,
+  },
+  {
     name: 'render',
     summary: 'print the Kubernetes objects that Helm would create',
     load: async () => (await import('./render.ts')).renderCommand,
@@ -97,8 +102,8 @@ export const commands: readonly ListedCommand[] = [
 function loadCommandsWithOptions() {
   return Promise.all(
     commands.map(async ({ name, summary, load }) => {
-      const { options } = await load()
-      return { name, summary, options }
+      const { options, argumentChoices } = await load()
+      return { name, summary, options, argumentChoices }
     }),
   )
 }

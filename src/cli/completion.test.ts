@@ -19,6 +19,8 @@ test('bash completes commands and their options', () => {
   expect(complete('render', '--set-')).toEqual(['--set-string', '--set-json', '--set-file', '--set-literal'])
   expect(complete('lint', '--fail-on', 'w')).toEqual(['warning'])
   expect(complete('plan', '-o', '')).toEqual(['text', 'markdown', 'json'])
+  expect(complete('init', 'hi')).toEqual(['highly-available'])
+  expect(complete('init', '--fa')).toEqual(['--failures'])
   expect(complete('lint', 'vcl')).toEqual([''])
 })
 

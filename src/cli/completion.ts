@@ -6,7 +6,10 @@ import { defineCommand } from './options/define-command.ts'
 
 // The command `completion`, which prints a script that completes commands and options in bash, zsh or fish.
 
-type CommandSummary = Pick<CliCommand, 'options'> & { readonly name: string; readonly summary: string }
+type CommandSummary = Pick<CliCommand, 'options' | 'argumentChoices'> & {
+  readonly name: string
+  readonly summary: string
+}
 
 interface CompletedOption {
   /** The long form with its dashes, such as `--file`. */
@@ -105,6 +108,8 @@ function formatFlagBranch(command: CommandSummary): string {
 /** Returns a branch for each option that has choices: `'diagnose --output') words='text json' ;;`. */
 function formatChoiceBranches(command: CommandSummary): readonly string[] {
   const branches: string[] = []
+  const { name, argumentChoices } = command
+  if (argumentChoices) branches.push(`      '${name} ${name}') words+=' ${argumentChoices.join(' ')}' ;;`)
   for (const { flag, shortName, choices } of listOptions(command)) {
     if (choices === undefined) continue
     const spellings = shortName === undefined ? [flag] : [flag, `-${shortName}`]
@@ -126,5 +131,10 @@ function formatFishLines(command: CommandSummary): readonly string[] {
     const choiceArguments = choices === undefined ? '' : ` -x -a '${choices.join(' ')}'`
     return `complete -c vcluster-wizard -n '__fish_seen_subcommand_from ${command.name}' -l ${optionName}${choiceArguments}\n`
   })
-  return [commandLine, ...optionLines]
+  const argumentLines = command.argumentChoices
+    ? [
+        `complete -c vcluster-wizard -n '__fish_seen_subcommand_from ${command.name}' -a '${command.argumentChoices.join(' ')}'\n`,
+      ]
+    : []
+  return [commandLine, ...argumentLines, ...optionLines]
 }

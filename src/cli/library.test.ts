@@ -1,13 +1,14 @@
 import { describe, expect, expectTypeOf, test } from 'vitest'
 import type { InstallerId } from '../core/index.ts'
 import type * as Api from './api.d.ts'
-import { diagnose, lint, plan, render, whatif } from './library.ts'
+import { diagnose, type init, lint, plan, render, whatif } from './library.ts'
 import type { lintOptions } from './lint/options.ts'
 import type { diagnoseOptions } from './operations/diagnose.ts'
 import type { renderOptionsWithExplainFlag } from './operations/render.ts'
 import type { planOptions } from './plan/options.ts'
 import { tryRun } from './try-run.fixture.ts'
 import type { whatifOptions } from './whatif/options.ts'
+import type { initOptions } from './init/options.ts'
 
 const secret = 'Tr0ub4dor-3xq'
 const withSecret = `controlPlane:\n  statefulSet:\n    env:\n      - { name: DB_PASSWORD, value: ${secret} }\n`
@@ -51,6 +52,7 @@ type Undeclared<Table, Options> = Exclude<keyof Table, keyof NonNullable<Options
 // This test fails in the type check.
 test('api.d.ts declares every option and every tool', () => {
   expectTypeOf<Undeclared<typeof renderOptionsWithExplainFlag, Parameters<typeof render>[1]>>().toBeNever()
+  expectTypeOf<Undeclared<typeof initOptions, Parameters<typeof init>[1]>>().toBeNever()
   expectTypeOf<Undeclared<typeof lintOptions, Parameters<typeof lint>[1]>>().toBeNever()
   expectTypeOf<Undeclared<typeof planOptions, Parameters<typeof plan>[2]>>().toBeNever()
   expectTypeOf<Undeclared<typeof whatifOptions, Parameters<typeof whatif>[1]>>().toBeNever()

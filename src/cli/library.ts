@@ -14,6 +14,15 @@ import type { NamedText } from './command.ts'
 // the command with the same name, and loads that code on first use. They read no files but the packages
 // of `charts`, so their arguments are passed on as files in memory.
 
+export const init: typeof Api.init = (startingPoint, options) =>
+  runLibraryCall(options, async (secrets) => {
+    const { runInit } = await import('./operations/init.ts')
+    const { initOptions } = await import('./init/options.ts')
+    const input = { ...parseOptionsObject(initOptions, options ?? {}), startingPoint }
+    const { ok, values, findings, valuesToFill } = await runInit(input, { secrets })
+    return { ok, values, ...copyWithoutSecrets({ findings, valuesToFill }, secrets) }
+  })
+
 /** The objects keep their secrets, as in the output of `helm template`. */
 export const render: typeof Api.render = (values, options) =>
   runLibraryCall(options, async (secrets) => {

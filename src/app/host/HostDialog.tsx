@@ -19,7 +19,7 @@ import { HostRequirementList } from './HostRequirementList.tsx'
 import HostSummary from './HostSummary.tsx'
 import { type ExpectedKubectlContent, parseHostOutput } from './read-output.ts'
 import { manualFactMessages, hostCheckMessages as messages } from './host-messages.ts'
-import { buildAddHostFactsPatch } from './host-facts-patches.ts'
+import { buildAddHostFactsPatch } from '../../wizard/actions/host-facts-patches.ts'
 
 // The dialog "Host cluster". It lists what the configuration requires of the host cluster, reads facts from
 // pasted kubectl output, and lets the user enter facts by hand. A second variant reads which virtual clusters

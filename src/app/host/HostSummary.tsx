@@ -12,7 +12,7 @@ import {
 } from './describe-host.ts'
 import styles from './HostSummary.module.css'
 import { hostCheckMessages as messages } from './host-messages.ts'
-import { buildRemoveHostFactsPatch } from './host-facts-patches.ts'
+import { buildRemoveHostFactsPatch } from '../../wizard/actions/host-facts-patches.ts'
 
 /**
  * Summarises in one line the facts that were read from the host cluster with kubectl, and their age. Below

@@ -122,7 +122,7 @@ async function replaceValues(
 }
 
 /** Applies the assignments of all options, in the order in which Helm does it. */
-async function applyAssignments(
+export async function applyAssignments(
   io: ReadingIo,
   initialValues: JsonObject,
   options: HelmSetOptionValues,

@@ -35,7 +35,15 @@ const values = 'controlPlane:\n  statefulSet:\n    highAvailabilty:\n      repli
 
 test('describes its tools', async () => {
   const { tools } = await client.listTools()
-  expect(tools.map(({ name }) => name)).toEqual(['lint', 'render', 'plan', 'whatif', 'diagnose', 'explain'])
+  expect(tools.map(({ name }) => name)).toEqual([
+    'lint',
+    'render',
+    'plan',
+    'whatif',
+    'diagnose',
+    'explain',
+    'init',
+  ])
   for (const { description, annotations } of tools) {
     expect(description?.length).toBeGreaterThan(40)
     expect(annotations?.readOnlyHint).toBe(true)
@@ -77,6 +85,7 @@ test.each<[string, Record<string, unknown>, RegExp]>([
   ['render', { values: '', name: 'blue', object: 'StatefulSet/blue' }, /^\{\n {2}"apiVersion": "apps\/v1"/],
   ['plan', { from: '', fromChart: '0.36', to: '', chart: '0.38' }, /0\.38/],
   ['whatif', { values: '', nodes: 3, nodeOff: ['1'] }, /API/],
+  ['init', { startingPoint: 'small', storageClass: 'quick' }, /storageClass: quick/],
   ['diagnose', { text: 'Error: cannot re-use a name that is still in use' }, /name/],
   ['explain', { rule: 'etcd-replicas-even' }, /etcd/],
   ['explain', { query: 'sleep when idle', chart: '0.30' }, /^sleepMode /m],

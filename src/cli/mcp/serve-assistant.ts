@@ -4,7 +4,8 @@ import { version } from '../../../package.json'
 import type { Io } from '../command.ts'
 import { allowedChoices } from '../options/common.ts'
 import { LineTransport } from './line-transport.ts'
-import { diagnoseTool, explainTool, lintTool, planTool, renderTool, whatifTool } from './tools.ts'
+import { diagnoseTool, explainTool, lintTool, planTool, renderTool, whatifTool, initTool } from './tools.ts'
+import { initOptions, startingPointNames } from '../init/options.ts'
 
 // The MCP server, through which AI assistants call our commands. This file declares the tools; `tools.ts`
 // implements them.
@@ -139,6 +140,33 @@ function createServer(): McpServer {
       annotations: readOnlyAnnotations,
     },
     explainTool,
+  )
+  server.registerTool(
+    'init',
+    {
+      title: 'Create vCluster values',
+      description:
+        'Creates a vcluster.yaml for a new virtual cluster. The first item of the answer is the file. A second one lists any errors, warnings and values to fill in.',
+      inputSchema: {
+        startingPoint: z
+          .enum(startingPointNames)
+          .optional()
+          .describe('Default: highly-available, and small on kind'),
+        platform: hostFields.platform,
+        name: releaseFields.name,
+        namespace: releaseFields.namespace,
+        chart: z.string().optional().describe('vCluster chart version, such as 0.38'),
+        store: z.enum(initOptions.store.choices).optional().describe('Backing store'),
+        failures: z.enum(initOptions.failures.choices).optional().describe('Nodes that may fail'),
+        storageClass: z.string().optional().describe('Storage class of the data volumes'),
+        set: z
+          .array(z.string().max(maxValuesCharacters))
+          .optional()
+          .describe('Single values, as in Helm: ["telemetry.enabled=false"]'),
+      },
+      annotations: readOnlyAnnotations,
+    },
+    initTool,
   )
   return server
 }

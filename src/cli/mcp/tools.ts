@@ -16,12 +16,16 @@ import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { getErrorMessage } from '../usage-error.ts'
 import { whatifOptions } from '../whatif/options.ts'
 import { formatWhatif } from '../whatif/report.ts'
+import { initOptions } from '../init/options.ts'
+import { runInit } from '../operations/init.ts'
 
 // The tools of the MCP server. They get no access to files, so they read only the texts of the request. A
 // request may have more fields than its type lists: these are the options of the CLI command that has the
 // name of the tool, such as `lint`.
 
 interface ToolAnswer {
+  /** A file to save. It becomes an item of its own, unchanged and with its secrets. */
+  readonly file?: string
   /** It is empty if the values are rejected. The reasons are then in `stderrLines`. */
   readonly text: string
   /** What the command would print on standard error. It is appended to the text. */
@@ -57,6 +61,13 @@ interface ExplainRequest {
   /** A chart version, such as `0.38`. An empty text counts as no version. */
   readonly chart?: string | undefined
 }
+
+export const initTool = ({ startingPoint, ...options }: { readonly startingPoint?: string | undefined }) =>
+  runTool(async (secrets) => {
+    const input = { ...parseOptionsObject(initOptions, options), startingPoint }
+    const { values, stderrLines } = await runInit(input, { secrets })
+    return { file: values, text: '', stderrLines }
+  })
 
 export const lintTool = ({ values, ...options }: ValuesRequest) =>
   runTool(async (secrets) => {
@@ -123,7 +134,8 @@ async function runTool(tool: (secrets: KnownSecrets) => Promise<ToolAnswer>): Pr
     const mainText = answer.shouldKeepSecrets ? answer.text : secrets.redactText(answer.text)
     const stderrText = secrets.redactText(answer.stderrLines.join(''))
     const text = (mainText + stderrText).trim()
-    return { content: [{ type: 'text', text }], isError: answer.isError ?? false }
+    const items = answer.file === undefined ? [text] : [answer.file, text].filter(Boolean)
+    return { content: items.map((item) => ({ type: 'text', text: item })), isError: answer.isError ?? false }
   } catch (error) {
     const text = secrets.redactText(getErrorMessage(error))
     return { content: [{ type: 'text', text }], isError: true }

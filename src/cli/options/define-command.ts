@@ -4,7 +4,7 @@ import { formatOptionsHelp } from './help.ts'
 import { parseOptions } from './parse.ts'
 import type { OptionTable, OptionValues } from './table.ts'
 
-interface CommandDefinition<Table extends OptionTable> {
+interface CommandDefinition<Table extends OptionTable> extends Pick<CliCommand, 'argumentChoices'> {
   /** The help before the options: what the command does, and how it is called. */
   readonly usage: string
   readonly options: Table
@@ -20,6 +20,7 @@ export const defineCommand = <Table extends OptionTable>(
   definition: CommandDefinition<Table>,
 ): CliCommand => ({
   options: definition.options,
+  argumentChoices: definition.argumentChoices,
   get help() {
     const parts = [definition.usage, formatOptionsHelp(definition.options), definition.details]
     return `${parts.filter((part) => part !== '').join('\n\n')}\n`

@@ -5,25 +5,14 @@ import {
   setPrecomputedResults,
 } from './precomputed-results.ts'
 import { initialConfig, setInitialConfig } from '../state/initial-config.ts'
+import type { DefaultConfigFields } from '../../../wizard/steps/start/write.ts'
 
 // Provides the config that a new visitor starts with. The build computes that config, runs the checks on it,
 // and embeds both in the page as JSON. The page can thus show them before most code has loaded.
 
-/** The fields of the config that a starting point sets, and the chart version that they are for. */
-type DefaultConfigFields = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'>
-
-/**
- * Returns the config fields for the starting point "Highly available". New visitors get that starting point
- * for two reasons: its values file is a good example of what the page can do, and its cluster survives the
- * failure of a node.
- */
 export async function computeDefaultConfigFields(config: Config): Promise<DefaultConfigFields> {
-  const { generateStartingPointFile } = await import('../../../wizard/steps/start/write.ts')
-  const highlyAvailable = { presetId: 'ha', presetOptions: [] }
-  const { text, values: overrides } = generateStartingPointFile(highlyAvailable, config)
-  const isChosenByPage = true
-  const start = { ...highlyAvailable, text, isGiven: isChosenByPage }
-  return { chart: config.chart, overrides, text, start }
+  const { buildDefaultConfigFields } = await import('../../../wizard/steps/start/write.ts')
+  return buildDefaultConfigFields(config)
 }
 
 /** The JSON that the build embeds in the page. */

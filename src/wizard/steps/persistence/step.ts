@@ -14,6 +14,7 @@ import type {
   FormRow,
   QuestionEntry,
   Step,
+  ConfigWithView,
 } from '../../form/step.ts'
 import { suggestStorageClassNames } from '../../form/suggest.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
@@ -270,4 +271,12 @@ export const persistenceStep: Step = {
       ],
     },
   ],
+}
+
+/** Enters a name into each field "Storage class" that the step shows for a data volume. */
+export function listStorageClassEdits({ config, view }: ConfigWithView, name: string): readonly Edit[] {
+  return [
+    ...(hasEtcdPods(config, view) && claimsEtcdVolumes(config, view) ? [etcdPersistencePath] : []),
+    ...(usesDataClaimTemplate(config, view) ? [controlPlanePersistencePath] : []),
+  ].map((path) => buildSetOrUnsetEdit(`${path}.volumeClaim.storageClass`, name))
 }

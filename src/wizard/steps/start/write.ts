@@ -286,3 +286,19 @@ function formatComment(text: string, depth = 0): string {
 function indent(text: string, depth: number): string {
   return text.replaceAll(nonEmptyLineStartPattern, ' '.repeat(spacesPerLevel * depth))
 }
+
+/** The fields of the config that a starting point sets, and the chart version that they are for. */
+export type DefaultConfigFields = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'>
+
+/**
+ * Returns the config fields for the starting point "Highly available". New visitors get that starting point
+ * for two reasons: its values file is a good example of what the page can do, and its cluster survives the
+ * failure of a node.
+ */
+export function buildDefaultConfigFields(config: Config): DefaultConfigFields {
+  const highlyAvailable = { presetId: 'ha', presetOptions: [] }
+  const { text, values: overrides } = generateStartingPointFile(highlyAvailable, config)
+  const isChosenByPage = true
+  const start = { ...highlyAvailable, text, isGiven: isChosenByPage }
+  return { chart: config.chart, overrides, text, start }
+}

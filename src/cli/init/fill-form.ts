@@ -1,0 +1,155 @@
+import { chooseStartingChart } from '../../core/chart/releases/starting-chart.ts'
+import { deriveManifests, type LoadedChart } from '../../core/derive.ts'
+import {
+  type Config,
+  defaultConfig,
+  diffValues,
+  type Edit,
+  formatChartVersion,
+  isMinorAtLeast,
+  type Parsed,
+  parseDns1035Label,
+  parseDnsLabel,
+  parsersByFormat,
+} from '../../core/index.ts'
+import type { Action } from '../../wizard/actions/action.ts'
+import { buildAddHostFactsPatch } from '../../wizard/actions/host-facts-patches.ts'
+import { explainImpossibleAnswer, performAction } from '../../wizard/actions/perform.ts'
+import { type ActionEnvironment, buildFormState } from '../../wizard/actions/question-input.ts'
+import { getQuestionById } from '../../wizard/questions/index.ts'
+import { listStorageClassEdits } from '../../wizard/steps/persistence/step.ts'
+import { explainImpossiblePreset } from '../../wizard/steps/start/impossible-preset.ts'
+import { platformByDeploymentMode, type Preset } from '../../wizard/steps/start/presets.ts'
+import { buildDefaultConfigFields } from '../../wizard/steps/start/write.ts'
+import { createCliDeriveOptions, type ReadingIo } from '../command.ts'
+import { loadChartVersionOrThrow } from '../input/built-in-charts.ts'
+import { loadHostFactsAndPrintSummary } from '../input/host-files.ts'
+import { applyAssignments } from '../input/set-values.ts'
+import { parseChoiceOrThrow } from '../options/parse.ts'
+import { toFlag } from '../options/table.ts'
+import { UsageError } from '../usage-error.ts'
+import { type InitInput, parseStartingPoint, startingPointNameById } from './options.ts'
+import { loadChartOption } from '../input/charts.ts'
+
+/** The options whose fields the page hides for Standalone and Docker. */
+const hostClusterOptionKeys = ['namespace', 'cluster', 'failures', 'storageClass'] as const
+
+/**
+ * Performs the actions of a new visitor, in the order of the steps. An option that the page would not offer
+ * is an error, because a script would not notice that it had no effect.
+ * @throws UsageError
+ */
+export async function fillForm(
+  input: InitInput,
+  io: ReadingIo,
+): Promise<{ readonly config: Config; readonly chart: LoadedChart }> {
+  const preset = input.startingPoint === undefined ? null : parseStartingPoint(input.startingPoint)
+  const { today = '' } = createCliDeriveOptions()
+  const startingChart = await loadChartVersionOrThrow(chooseStartingChart(today))
+  const chart = input.chart === undefined ? startingChart : await loadRequestedChart(io, input.chart)
+  if (preset) assertPresetFits(preset, input, chart)
+
+  const getChart = (id: string): LoadedChart => (id === chart.catalog.minor ? chart : startingChart)
+  const environment: ActionEnvironment = {
+    getCatalog: (id) => getChart(id).catalog,
+    renderManifests: (config) => deriveManifests(config, getChart(config.chart)),
+  }
+  let config: Config = {
+    ...defaultConfig,
+    ...buildDefaultConfigFields({ ...defaultConfig, chart: startingChart.catalog.minor }),
+  }
+  const perform = (action: Action): void => {
+    config = performAction(config, action, environment)
+  }
+  const read = (question: string) => getQuestionById(question).read(buildFormState(config, environment))
+  const choose = (question: string, answer: string | undefined): void => {
+    if (answer !== undefined && answer !== read(question)) perform({ type: 'answer', question, answer })
+  }
+
+  choose('platform', input.platform)
+  choose('mode', preset?.deploymentMode)
+  choose('preset', preset?.id)
+  const facts = await loadHostFactsAndPrintSummary(io, input.cluster)
+  if (facts) perform({ type: 'edit', patch: buildAddHostFactsPatch(config, facts, Date.now()) })
+  if (input.name !== undefined)
+    perform({ type: 'name', name: parseField('--name', input.name, parseDns1035Label) })
+  if (input.namespace !== undefined) {
+    const namespace = parseField('--namespace', input.namespace, parseDnsLabel)
+    perform({ type: 'edit', patch: { release: { namespace } } })
+  }
+  choose('chart', chart.catalog.minor)
+
+  for (const question of ['store', 'failures'] as const) {
+    const answer = input[question]
+    if (answer !== undefined) assertAnswerIsOffered(question, answer, config, environment)
+    choose(question, answer)
+  }
+  if (input.store !== undefined && read('store') !== input.store)
+    throw new UsageError(
+      `--store ${input.store} tolerates no failed node: use another store, or --failures none`,
+    )
+
+  if (input.storageClass !== undefined) {
+    const name = parseField('--storage-class', input.storageClass, parsersByFormat['dns-subdomain'])
+    const edits = listStorageClassEdits(buildFormState(config, environment), name)
+    if (edits.length === 0)
+      throw new UsageError('--storage-class has no effect: these values claim no volume')
+    perform({ type: 'field', edits: () => edits })
+  }
+
+  const { values } = await applyAssignments(io, config.overrides, input)
+  for (const { path, after: value } of diffValues(config.overrides, values)) {
+    const edit: Edit = value === undefined ? { op: 'unset', path } : { op: 'set', path, value }
+    perform({ type: 'field', edits: () => [edit] })
+  }
+  return { config, chart }
+}
+
+async function loadRequestedChart(io: ReadingIo, versionOrPath: string): Promise<LoadedChart> {
+  const { chart, userChart } = await loadChartOption(io, versionOrPath)
+  if (userChart?.valuesPrefix.length)
+    throw new UsageError(
+      `${versionOrPath} is a wrapper chart; give --chart the version of its vCluster dependency`,
+    )
+  return chart
+}
+
+function assertPresetFits(
+  { id, minChartMinor, deploymentMode }: Preset,
+  input: InitInput,
+  { catalog }: LoadedChart,
+): void {
+  const name = startingPointNameById[id]
+  if (minChartMinor && !isMinorAtLeast(catalog.minor, minChartMinor))
+    throw new UsageError(`${name} needs chart ${minChartMinor} or later`)
+  const reason = explainImpossiblePreset({ ...defaultConfig, chart: catalog.minor }, id, catalog)
+  if (reason) throw new UsageError(`${name}: ${reason}`)
+  if (!deploymentMode) return
+  if (input.platform)
+    parseChoiceOrThrow(`with ${name}, --platform`, input.platform, [platformByDeploymentMode[deploymentMode]])
+  const key = hostClusterOptionKeys.find((candidate) => input[candidate] !== undefined)
+  if (key) throw new UsageError(`${name} runs without a host cluster, so it takes no ${toFlag(key)}`)
+}
+
+function assertAnswerIsOffered(
+  question: string,
+  answer: string,
+  config: Config,
+  environment: ActionEnvironment,
+): void {
+  const flag = toFlag(question)
+  const answers = getQuestionById(question).answers(buildFormState(config, environment))
+  parseChoiceOrThrow(
+    `with chart ${formatChartVersion(config.chart)}, ${flag}`,
+    answer,
+    answers.map(({ value }) => value),
+  )
+  const reason = explainImpossibleAnswer(config, { type: 'answer', question, answer }, environment)
+  if (reason) throw new UsageError(`${flag} ${answer}: ${reason}`)
+}
+
+function parseField(flag: string, text: string, parse: (text: string) => Parsed<unknown>): string {
+  const result = parse(text)
+  if (!result.ok) throw new UsageError(`${flag} ${JSON.stringify(text)}: ${result.reason}`)
+  return text
+}

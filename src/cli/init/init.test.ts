@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest'
+import { init } from '../library.ts'
+import { tryRun } from '../try-run.fixture.ts'
+
+const runLine = (line: string, files = {}) => tryRun(['init', ...line.split(' ')], files)
+
+test.each([
+  { line: 'big', message: 'available: highly-available, small,' },
+  { line: '--store etcd', message: 'takes sqlite, deployed-etcd,' },
+  { line: '--store external-etcd --chart 0.24', message: 'embedded-etcd, external-database, not' },
+  { line: '--store sqlite --failures one', message: 'tolerates no failed node' },
+  { line: 'private-nodes --chart 0.25', message: 'needs chart 0.26' },
+  { line: 'throw-away --storage-class quick', message: 'claim no volume' },
+  { line: 'docker --platform eks', message: 'takes kind, not' },
+  { line: 'standalone --failures one', message: 'takes no --failures' },
+  { line: '--name a\nb:', message: '--name' },
+])('init prints no file for a choice that the page lacks: $line', async ({ line, message }) => {
+  expect(await runLine(line)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) })
+})
+
+test.each([
+  { line: '--platform gke --storage-class standard', code: 0, message: /^warning: .*hard disks/m },
+  { line: 'large', code: 0, message: /licence is required/ },
+  { line: 'external-etcd', code: 1, message: /^to fill in: .*external\.endpoint/m },
+])('init prints the file, and its problems on standard error: $line', async ({ line, code, message }) => {
+  expect(await runLine(line)).toEqual({
+    code,
+    out: expect.stringContaining('\ncontrolPlane:'),
+    err: expect.stringMatching(message),
+  })
+})
+
+test('init judges the file by the nodes of --cluster, which the library does not read', async () => {
+  const nodes = 'NAME   STATUS   ROLES    AGE   VERSION\na      Ready    <none>   1d    v1.34.1-eks-113cf36\n'
+  const { code, out } = await runLine('--cluster nodes', { nodes })
+  expect(out).toContain('on Amazon EKS')
+  expect(code).toBe(1)
+  await expect(init('small', { cluster: import.meta.filename } as object)).rejects.toThrow(/only texts/)
+})
+
+test('the command and the library keep a password in the file', async () => {
+  const set = 'controlPlane.backingStore.database.external.dataSource=postgres://vc:hunter2secret@db:5432/vc'
+  const { code, out } = await runLine(`external-database --set ${set}`)
+  expect(code).toBe(0)
+  expect(out).toContain('hunter2secret')
+  expect(await init('external-database', { set: [set] })).toMatchObject({
+    ok: true,
+    values: out,
+    valuesToFill: [],
+  })
+})

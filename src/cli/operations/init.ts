@@ -1,0 +1,49 @@
+import { derive } from '../../core/derive.ts'
+import { formatPath, notSureAnswersToAllQuestions } from '../../core/index.ts'
+import type { NewValues } from '../api.d.ts'
+import { createCliDeriveOptions } from '../command.ts'
+import { fillForm } from '../init/fill-form.ts'
+import type { InitInput } from '../init/options.ts'
+import { warnIfVersionUnverified } from '../input/built-in-charts.ts'
+import { toPrintableLine } from '../safe-text.ts'
+import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
+
+/**
+ * The work behind `init`, shared by the command, the library and the MCP server.
+ * @throws UsageError
+ */
+export function runInit(input: InitInput, callerIo: OperationIo): Promise<NewValues & WithStderrLines> {
+  return collectStderrLines(callerIo, async (io) => {
+    const { config, chart } = await fillForm(input, io)
+    io.secrets?.addInput(config.overrides)
+    await warnIfVersionUnverified(io, input.chart)
+    const view = derive({ ...config, confirmedChecks: notSureAnswersToAllQuestions }, chart, {
+      ...createCliDeriveOptions(),
+      mayBeRunning: false,
+    })
+    // The need for a licence is only a note here, but the cluster does not start without one.
+    const findings = view.findings
+      .filter(({ severity, missingFact }) => severity !== 'info' || missingFact === 'licence')
+      .map(({ rule, severity, title, message, paths: [path = []] }) => ({
+        rule,
+        severity,
+        title,
+        message,
+        path,
+      }))
+    const valuesToFill = view.valuesToFill.map(({ path, help }) => ({ path, help }))
+    const lines = [
+      ...findings
+        .filter(({ rule }) => rule !== 'value-to-fill-in')
+        .map(({ severity, title, message, rule }) => `${severity}: ${title}. ${message} [${rule}]`),
+      ...valuesToFill.map(({ path, help }) => `to fill in: ${formatPath(path)}: ${help}`),
+    ]
+    for (const line of lines) io.err(`${toPrintableLine(line)}\n`)
+    return {
+      ok: findings.every(({ severity }) => severity !== 'error'),
+      values: view.valuesYaml,
+      findings,
+      valuesToFill,
+    }
+  })
+}
