@@ -8,6 +8,7 @@ import { resolveChartOfArchive, isLoftChartRepository, isVclusterChart } from '.
 import { createImportFailure, type ImportFailure, type ImportOptions } from './result.ts'
 import { findVclusterSubchartValues } from './subchart-values.ts'
 import { detectValuesFormat } from './versions/values-format.ts'
+import { describeGitAddress } from './git-chart.ts'
 
 // An imported text can install several Helm releases, of any chart. This file selects the one to import.
 //
@@ -38,7 +39,9 @@ export function chooseRelease(
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): FoundRelease | ImportFailure {
-  const ratings = candidates.map((release) => ({ release, rating: rateCertainty(release, knownSettings) }))
+  const ratings = candidates
+    .map(resolveGitAddress)
+    .map((release) => ({ release, rating: rateCertainty(release, knownSettings) }))
   const bestRating = Math.max(...ratings.map(({ rating }) => rating))
   if (bestRating === certainty.none) return createOtherChartFailure(candidates)
 
@@ -49,6 +52,10 @@ export function chooseRelease(
   if (!selectedRelease) return createSeveralReleasesFailure(releasesByLabel)
   // The chart may be named by its archive, whose file name contains both the chart's name and its version.
   return resolveChartOfArchive(selectedRelease)
+}
+
+function resolveGitAddress(release: FoundRelease): FoundRelease {
+  return { ...release, chart: { ...release.chart, ...describeGitAddress(release.chart.name ?? '') } }
 }
 
 function rateCertainty(release: FoundRelease, knownSettings: KnownSettingsTree): number {

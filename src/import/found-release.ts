@@ -15,6 +15,7 @@ import {
   type ReleaseDefinition,
   type ReleaseNameAndNamespace,
 } from './result.ts'
+import type { GitChartRevision } from '../core/config.ts'
 
 // Defines what every reader of an input format (Flux, Argo CD, Terraform, shell commands and so on) returns,
 // with helpers to fill it in.
@@ -49,6 +50,7 @@ export interface FoundRelease {
     readonly versionSource: string
     /** The address of the repository, if it is known. */
     readonly repository?: string | null
+    readonly gitChart?: GitChartRevision | undefined
   }
   readonly release: ReleaseNameAndNamespace
   readonly installer?: InstalledBy

@@ -205,6 +205,8 @@ function narrowToSubchart(wrapperRelease: FoundRelease, subchart: SubchartValues
   const subchartPath = subchart.path
   return {
     ...wrapperRelease,
+    // Even a wrapper from Git depends on the published chart.
+    chart: { ...wrapperRelease.chart, gitChart: undefined },
     values: subchart.values,
     valuesText: valuesText === null ? null : extractNestedText(valuesText, subchartPath),
     valuesOrigin: valuesOrigin && {

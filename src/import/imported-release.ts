@@ -69,8 +69,10 @@ interface ImportContext {
 
 export async function buildImportedRelease(context: ImportContext): Promise<ImportedRelease> {
   const missingChartVersion = findMissingChartVersion(context.vcluster.chartVersion)
+  const { gitChart } = context.vcluster.innerRelease.chart
   return {
     ok: true,
+    ...(gitChart && { gitChart }),
     ...buildKindAndTitle(context),
     values: context.overrides.values,
     valuesFileText: buildValuesFileText(context),

@@ -78,6 +78,7 @@ async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelea
     // If vCluster is a dependency of a wrapper chart, its values are below this key.
     wrapperKey: fileReleases.findLast(({ wrapperKey }) => wrapperKey)?.wrapperKey,
     ...selectChartVersion(fileReleases),
+    gitChart: fileReleases.findLast(({ gitChart }) => gitChart)?.gitChart,
     openChartVersion: fileReleases.findLast(({ openChartVersion }) => openChartVersion)?.openChartVersion,
     ...(await findTargetAndCompatibleMinors(values)),
     convertedFromDistro: lastConvertedRelease?.convertedFromDistro ?? null,

@@ -1,4 +1,4 @@
-import type { InstallerDetails } from '../core/config.ts'
+import type { GitChartRevision, InstallerDetails } from '../core/config.ts'
 import type { Json, JsonObject, Path } from '../core/text/json.ts'
 import type { PasteProblem } from '../core/text/paste/paste-repair.ts'
 import type { SourceDocument } from '../core/text/values/documents.ts'
@@ -180,6 +180,8 @@ export interface ImportedRelease {
    * as a dependency.
    */
   readonly wrapperKey?: string | undefined
+  /** Set if the chart comes from vCluster's Git repository. */
+  readonly gitChart?: GitChartRevision | undefined
   /** The exact chart version in the text, `0.35.3`; null if there is none, or only a range. */
   readonly exactChartVersion: string | null
   /** A version that has no single minor: a range such as `*`, or a placeholder. */

@@ -103,7 +103,7 @@ function buildConfig(importedRelease: ImportedRelease, configWithoutValues: Conf
     ...defaultConfig,
     ...configWithoutValues,
     release: { ...release, isUpgrade: release.isUpgrade || isProbablyInstalled(importedRelease) },
-    cluster: addInstaller(cluster, importedRelease),
+    cluster: { ...addInstaller(cluster, importedRelease), gitChart: importedRelease.gitChart },
     overrides: importedRelease.values,
     // The page asks the user about unknown facts, such as the number of nodes. On the command line, nobody
     // can be asked, so every question is answered with "not sure". The config stores such answers in

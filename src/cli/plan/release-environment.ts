@@ -75,7 +75,7 @@ async function loadSharedConfig(
     { chart: newChart, release },
     hostFacts,
   )
-  return { ...defaultConfig, cluster, host, release }
+  return { ...defaultConfig, cluster: { ...cluster, gitChart: newSide.gitChart }, host, release }
 }
 
 /** Describes the running side in the form that a config stores in `cluster.previous`. */

@@ -28,6 +28,8 @@ export async function renderChange(
   fallbackChartVersion: string | undefined,
 ): Promise<RenderedChange | null> {
   if (hasOnlyWrapperVersion(oldRelease) || hasOnlyWrapperVersion(newRelease)) return null
+  const hasUnknownRevision = [oldRelease, newRelease].some(({ gitChart }) => gitChart === 'unknown')
+  if (hasUnknownRevision && fallbackChartVersion === undefined) return null
   const oldVersion = getChartVersion(oldRelease)
   const newVersion = getChartVersion(newRelease)
   // A release without a version takes the version of the other release. The last resort is `targetMinor`: for
@@ -39,6 +41,7 @@ export async function renderChange(
 
   const config = {
     ...defaultConfig,
+    cluster: { ...defaultConfig.cluster, gitChart: newRelease.gitChart },
     release: { ...defaultConfig.release, ...newRelease.release, isUpgrade: true },
   }
   const renderOld = (values: JsonObject): RenderedRelease =>

@@ -35,6 +35,10 @@ export function listSourceNotes(
   const { unusedDocuments = [] } = release
   if (unusedDocuments.length > 0) notes.push(createUnusedDocumentsNote(unusedDocuments))
   if (subchart) notes.push(createWrapperChartNote(subchart))
+  else if (release.chart.gitChart === 'unknown') {
+    const message = t`The chart comes from Git without a known release tag, so its version is unknown and may differ from the one assumed here.`
+    notes.push(createCautionNote(message))
+  }
   return notes
 }
 

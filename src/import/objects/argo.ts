@@ -22,6 +22,7 @@ import {
   type ReleaseReader,
   createUnreadableObjectFailure,
 } from './value-layers.ts'
+import { describeGitChart, isVclusterGitChart } from '../git-chart.ts'
 
 // Imports the Helm release of an Argo CD Application, or of the template of an ApplicationSet. Source:
 // argo-cd.readthedocs.io, user-guide/helm.
@@ -129,6 +130,7 @@ function readChartName(source: Json): string | null {
   const chartName = readNonEmptyText(source, ['chart'])
   if (chartName !== null) return chartName
   const repositoryUrl = readNonEmptyText(source, ['repoURL']) ?? ''
+  if (isVclusterGitChart(repositoryUrl, readNonEmptyText(source, ['path']) ?? '')) return 'vcluster'
   return repositoryUrl.startsWith('oci://') && isVclusterChart(repositoryUrl) ? repositoryUrl : null
 }
 
@@ -141,12 +143,15 @@ function findFolderWithoutHelm(source: JsonObject): string | null {
 function readChart({ kind, source }: ChartSource): DescribedRelease['chart'] {
   const chartName = readChartName(source)
   const gitFolder = readNonEmptyText(source, ['path'])?.replace(/\/+$/, '')
+  const repository = readNonEmptyText(source, ['repoURL'])
+  const revision = readVersionText(source, ['targetRevision'])
   return {
     name: chartName ?? gitFolder ?? null,
-    repository: readNonEmptyText(source, ['repoURL']),
+    repository,
     // For a chart in a Git folder, `targetRevision` is a Git revision and not a version.
-    version: chartName === null ? null : readVersionText(source, ['targetRevision']),
+    version: chartName === null ? null : revision,
     versionSource: t`targetRevision of the ${kind}`,
+    ...(!source['chart'] && describeGitChart(repository ?? '', gitFolder ?? '', revision)),
   }
 }
 

@@ -162,6 +162,13 @@ export function readFluxChart<Field extends ScalarField>(
   }
 }
 
+/** Reads the tag that a GitRepository checks out. Flux prefers a commit, a name and a range, in this order. */
+export function readFluxGitTag<Field extends ScalarField>(source: ObjectFieldReader<Field>): Field | null {
+  const findRef = (key: string): Field | null => source.findScalarField('spec', 'ref', key)
+  if (findRef('commit')) return null
+  return findRef('name') ?? findRef('semver') ?? findRef('tag')
+}
+
 /**
  * Splits the items of `valuesFrom` into those to apply before and after the inline values (`spec.values`).
  *

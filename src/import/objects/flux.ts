@@ -4,6 +4,7 @@ import { mergeValues } from '../../core/text/values/coalesce.ts'
 import { getAtPath, read } from '../../core/text/values/tree.ts'
 import {
   readFluxChart,
+  readFluxGitTag,
   readFluxReleaseSettings,
   readFluxObjectReference,
   buildTargetPathOption,
@@ -30,6 +31,7 @@ import { applySetOptions, stringifyValue, buildSetFileOption } from '../set-opti
 import { type MapWithValidFields, noteStrayValues } from './stray-values.ts'
 import { buildRelease } from './value-layers.ts'
 import type { ObjectInDocument } from './read-documents.ts'
+import { describeGitChart } from '../git-chart.ts'
 
 // Imports the Helm release of a Flux HelmRelease (API version v2 and its betas), including the values from
 // the Secrets and ConfigMaps in the same text. Source: fluxcd.io/flux/components/helm/helmreleases.
@@ -135,7 +137,25 @@ function readChart(
     versionSource: chartSource
       ? t`the version in ${readNonEmptyText(chartSource, ['kind']) ?? ''}`
       : t`${'spec.chart.spec.version'} of the HelmRelease`,
+    ...(chartSource
+      ? readGitChart(createJsonFieldReader(chartSource), ['spec'], allObjects)
+      : readGitChart(helmReleaseFields, chartSpecPath, allObjects)),
   }
+}
+
+function readGitChart(
+  fields: ObjectFieldReader,
+  specPath: readonly string[],
+  allObjects: readonly JsonObject[],
+) {
+  const reference = readFluxObjectReference(fields, ...specPath, 'sourceRef')
+  if (reference.kind !== 'GitRepository') return {}
+  const source = createJsonFieldReader(findObject(allObjects, reference) ?? null)
+  return describeGitChart(
+    source.findScalarField('spec', 'url')?.value ?? '',
+    fields.findScalarField(...specPath, 'chart')?.value ?? '',
+    readFluxGitTag(source)?.value,
+  )
 }
 
 /**

@@ -35,6 +35,7 @@ export async function writeChartVersion(
 const versionFieldPattern =
   /\b(?<keyAndSeparator>(?:version|tag|targetRevision)["']?[ \t]*[:=][ \t]*)(?<oldValue>"[^"\n]*"|'[^'\n]*'|[^\s,{}#\]]+)/g
 const openingQuotePattern = /^["']/
+const gitTagPrefixPattern = /^["']?((?:refs\/tags\/)?v)\d/
 const digitPattern = /\d/
 /** Each field that is tried takes another import of the whole file, so their number is limited. */
 const maxVersionFields = 30
@@ -52,5 +53,8 @@ function* generateVersionEdits(text: string, version: string): Generator<string>
     const valueStart = field.index + keyAndSeparator.length
     const valueEnd = valueStart + oldValue.length
     yield text.slice(0, valueStart) + quote + version + quote + text.slice(valueEnd)
+    // The tags of a Git repository need their prefix.
+    const prefix = gitTagPrefixPattern.exec(oldValue)?.[1]
+    if (prefix) yield text.slice(0, valueStart) + quote + prefix + version + quote + text.slice(valueEnd)
   }
 }

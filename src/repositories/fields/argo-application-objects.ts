@@ -3,6 +3,7 @@ import type { Path } from '../../core/text/json.ts'
 import { getTracedItems, getTracedMap, getStringOrEmpty, type TracedMap } from '../trace/traced.ts'
 import type { InstallerObject } from './installer-object.ts'
 import { argoFieldRoles } from './tables/argo-cd.ts'
+import { isVclusterGitRepository } from '../../import/git-chart.ts'
 
 // Splits an Argo CD Application into `InstallerObject`s, which are compared field by field before and after a
 // change. The Application becomes one object, and each of its sources another. A source is the part of an
@@ -48,9 +49,10 @@ export function listApplicationAndSources({
     const isUnrelatedChart = chart !== null && sourcePaths.length > 1 && !isVclusterChart(chart)
     if (isUnrelatedChart) continue
     const isGitSource = chart === null
+    const isChart = !isGitSource || isVclusterGitRepository(getStringOrEmpty(source, ['repoURL']))
     objects.push({
       ...identity,
-      pairingKey: `${identity.pairingKey} ${isGitSource ? 'files' : 'chart'}`,
+      pairingKey: `${identity.pairingKey} ${isChart ? 'chart' : 'files'}`,
       fieldRoles: isGitSource ? argoFieldRoles.gitSource : argoFieldRoles.chartSource,
       content: source,
       contentPath: [...contentPath, ...sourcePath],

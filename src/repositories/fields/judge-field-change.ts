@@ -9,6 +9,9 @@ import {
   createUnknownVerdict,
   type Verdict,
 } from './installer-report.ts'
+import { isVclusterGitRepository, parseReleaseTag } from '../../import/git-chart.ts'
+import { readFluxGitTag } from '../../import/objects/flux-helm-call.ts'
+import { createTracedFieldReader } from '../trace/traced-fields.ts'
 
 // Decides what it means for a release when one field of its installer changes, such as a field of a Flux
 // HelmRelease. The role of the field decides:
@@ -51,6 +54,7 @@ export function judgeFieldChange(
 
   const { tool } = after.definition
   if (roles.has('host')) return createEffectVerdict('host-changed')
+  if (isChangeOfReleaseTag(pair)) return null
   if (roles.has('origin')) return judgeOriginChange(pair, tool)
   if (roles.has('version')) return judgeVersionChange(after)
   return judgePolicyChange(pair, tool)
@@ -68,6 +72,19 @@ function namesKnownObject(
 
 function hasObject({ objects }: InstallerWithObjects, { pairingKey }: InstallerField['object']): boolean {
   return objects.some((object) => object.pairingKey === pairingKey)
+}
+
+/** A release tag of vCluster's Git repository is the chart version, which is compared elsewhere. */
+function isChangeOfReleaseTag({ oldOccurrences, newOccurrences }: InstallerFieldPair): boolean {
+  return [oldOccurrences, newOccurrences].every((fields) => fields.length > 0 && fields.every(isReleaseTag))
+}
+
+function isReleaseTag({ object, dottedPath }: InstallerField): boolean {
+  if (!/\b(?:targetRevision|ref)\b/.test(dottedPath)) return false
+  const source = createTracedFieldReader(object.content)
+  const url = source.findScalarField('repoURL') ?? source.findScalarField('spec', 'url')
+  const revision = source.findScalarField('targetRevision') ?? readFluxGitTag(source)
+  return isVclusterGitRepository(url?.value ?? '') && parseReleaseTag(revision?.value) !== null
 }
 
 function judgeOriginChange(

@@ -49,6 +49,8 @@ export async function importTracedCluster(
     chart: {
       name: 'vcluster',
       version: chooseChartVersion(cluster),
+      // A copy of the chart that was taken from Git has kept this version.
+      gitChart: cluster.version?.value === '0.0.1' ? 'unknown' : cluster.gitChart,
       versionSource: t`the version in ${(cluster.version ?? name).location.file}`,
     },
     release: { ...toFieldIfKnown('name', name), ...toFieldIfKnown('namespace', namespace) },

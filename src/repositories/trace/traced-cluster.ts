@@ -9,6 +9,8 @@ import {
   type TracedMap,
   type TracedString,
 } from './traced.ts'
+import type { GitChartRevision } from '../../core/config.ts'
+import { parseReleaseTag } from '../../import/git-chart.ts'
 
 // Defines the results of evaluating a repository. A "traced" value is one that carries the file and line
 // where it is set.
@@ -89,6 +91,8 @@ export interface TracedCluster {
    * expression.
    */
   readonly computedVersionLocation?: FileLine
+  /** Set if the chart comes from vCluster's Git repository. */
+  readonly gitChart?: GitChartRevision | undefined
   /** The values that the repository sets, merged, without chart defaults. */
   readonly values: TracedMap
   /** The values files that a command or module names, in order, including those without values. */
@@ -194,6 +198,15 @@ export function toVersionOrRangeFields(
 ): Pick<TracedCluster, 'version' | 'versionRange'> {
   const isExact = version !== null && exactVersionPattern.test(version.value)
   return { version: isExact ? version : null, versionRange: isExact ? null : version }
+}
+
+/** Returns the version of the chart at a revision of vCluster's Git repository. */
+export function toGitChartFields(
+  revision: TracedString | null,
+): Pick<TracedCluster, 'version' | 'versionRange' | 'gitChart'> {
+  const tag = parseReleaseTag(revision?.value)
+  const version = revision && tag ? { ...revision, value: tag } : null
+  return { version, versionRange: null, gitChart: version ? 'release' : 'unknown' }
 }
 
 /**

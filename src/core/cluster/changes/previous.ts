@@ -1,4 +1,4 @@
-import type { InstallerDetails, RunningReleaseState, Release } from '../../config.ts'
+import type { GitChartRevision, InstallerDetails, RunningReleaseState, Release } from '../../config.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import { buildDefaultInstaller } from '../assumptions/assume.ts'
 import { toMinor } from '../../text/formats/minor.ts'
@@ -13,6 +13,7 @@ interface ImportedFields {
   readonly installer: ImportedInstaller | null
   readonly file?: string | null
   readonly wrapperKey?: string | undefined
+  readonly gitChart?: GitChartRevision | undefined
   readonly hasUnknownInputs?: true | undefined
 }
 
@@ -67,6 +68,7 @@ function buildInstallerDetails(
   if (imported.wrapperKey !== undefined) details.wrapper = imported.wrapperKey
   // Helm may get more values than we have read, for example from a Helmfile.
   if (imported.hasUnknownInputs) details.areInputsKnown = false
+  if (imported.gitChart) details.gitChart = imported.gitChart
   return details
 }
 

@@ -73,6 +73,7 @@ const installerSchema = z.strictObject({
   // It is stored only as false, which means that we do not know all files from which the installer deploys.
   areInputsKnown: z.optional(z.literal(false)),
   timeoutMinutes: z.optional(z.number()),
+  gitChart: z.optional(z.enum(['release', 'unknown'])),
 })
 
 /** The release that already runs, for which the config is an upgrade. */

@@ -7,6 +7,7 @@ import {
   type InstalledContent,
   nothingInstalled,
   toVersionOrRangeFields,
+  toGitChartFields,
 } from '../traced-cluster.ts'
 import { reportExternalChartIfRelevant } from '../external-charts.ts'
 import {
@@ -36,6 +37,7 @@ import { isChartFolder } from './repository-chart.ts'
 import { listSourceOverrideFiles, applySourceOverrides } from './source-overrides.ts'
 import { readArgoDirectorySource } from './directory-source.ts'
 import type { ArgoChartSource } from './values-files.ts'
+import { isVclusterGitChart } from '../../../import/git-chart.ts'
 
 // Works out what an Argo CD Application installs. Each of its sources is a Helm chart, a Kustomize folder, a
 // plain directory or a plugin. The files and folders that it uses are added to `installedPaths`, so that they
@@ -117,6 +119,11 @@ function evaluateSource(context: SourceContext): InstalledContent {
   const pathField = getTracedString(context.source, ['path'])
   // A source without a chart or a path only supplies values files to other sources, through its `ref`.
   if (!pathField) return nothingInstalled
+  if (isVclusterGitChart(getStringOrEmpty(context.source, ['repoURL']), pathField.value)) {
+    const release = describeHelmRelease(context, { folder: null, version: null })
+    const revision = getTracedString(context.source, ['targetRevision'])
+    return { clusters: [{ ...release, ...toGitChartFields(revision) }], objects: [] }
+  }
   const folder = resolveSourceFolder(context, pathField)
   return evaluateFolder(applyOverrideFiles(context, folder), folder)
 }

@@ -3,6 +3,7 @@ import {
   readFluxChart,
   readFluxReleaseSettings,
   readFluxObjectReference,
+  readFluxGitTag,
 } from '../../../import/objects/flux-helm-call.ts'
 import { isVclusterChart } from '../../../import/vcluster-chart-name.ts'
 import { evaluateRepositoryChart } from '../argo/evaluate-chart.ts'
@@ -13,6 +14,7 @@ import {
   type InstalledContent,
   nothingInstalled,
   toVersionOrRangeFields,
+  toGitChartFields,
 } from '../traced-cluster.ts'
 import { reportExternalChartIfRelevant } from '../external-charts.ts'
 import { isKind, type Repository, toNormalizedPath } from '../repository.ts'
@@ -32,6 +34,8 @@ import type { FluxEvaluationContext } from './kustomization.ts'
 import type { ObjectStore } from './object-store.ts'
 import { mergeHelmReleaseValues } from './release-values.ts'
 import { isDigestTrackingEnabled } from './sources.ts'
+import { isVclusterGitChart } from '../../../import/git-chart.ts'
+import { listFluxSourceChain } from './referred-sources.ts'
 
 // Evaluates a Flux HelmRelease: finds its chart, merges its values, and works out which virtual clusters it
 // installs. The chart is either local (a folder of this repository), the official chart of vCluster, or a
@@ -64,20 +68,26 @@ export function evaluateHelmRelease(
   const chart = findRequestedChart(release, store)
   if (!chart) return nothingInstalled
   const folder = toNormalizedPath(chart.name.value)
+  const gitSource = listFluxSourceChain(release, store).find((source) =>
+    isVclusterGitChart(getStringOrEmpty(source, ['spec', 'url']), folder),
+  )
   const isLocalChart =
-    readSourceKind(chart.chartSpec) !== 'HelmRepository' && isChartFolder(repository, folder)
+    !gitSource && readSourceKind(chart.chartSpec) !== 'HelmRepository' && isChartFolder(repository, folder)
   // Merging the values can report gaps, such as for invalid values. Those gaps do not matter for a
   // third-party chart, so they are held back until that case is ruled out.
   const [mergeResult, valuesGaps] = repository.captureGaps(() =>
     mergeHelmReleaseValues(release, store, repository),
   )
-  const isThirdPartyChart = !isLocalChart && !isVclusterChart(chart.name.value)
+  const isThirdPartyChart = !gitSource && !isLocalChart && !isVclusterChart(chart.name.value)
   if (isThirdPartyChart) {
     return evaluateThirdPartyChart(chart, mergeResult.values, repository)
   }
   for (const gap of valuesGaps) repository.reportGap(gap)
 
-  const cluster = createCluster(release, chart, mergeResult)
+  const cluster = {
+    ...createCluster(release, chart, mergeResult),
+    ...(gitSource && toGitChartFields(readFluxGitTag(createTracedFieldReader(gitSource)))),
+  }
   if (!isLocalChart) return evaluateOfficialChart(cluster, release, chart, repository)
   installedPaths.add(folder)
   return evaluateLocalChart(cluster, folder, chart, repository)

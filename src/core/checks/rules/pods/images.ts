@@ -10,13 +10,13 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { mirrorRegistryExample } from './air-gap.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { controlPlaneTagPath, getGitChart, gitChartTagRule, offerTagOfChart } from './git-chart-tag.ts'
 
 // These rules check the registries, repositories and tags of the images that the chart uses. Each image has
 // its own setting `registry`, but `defaultImageRegistry` replaces all of those if it is set.
 
 const controlPlaneImagePath = [...valuePaths.controlPlaneStatefulSet, 'image']
 const controlPlaneRepositoryPath = [...controlPlaneImagePath, 'repository']
-const controlPlaneTagPath = [...controlPlaneImagePath, 'tag']
 const chartHelpersSource = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1'
 
 /** The repository loft-sh/vcluster has no image tags from chart 0.25 on. */
@@ -71,20 +71,16 @@ export const imageRules: readonly Rule[] = [
     title: 'Image and chart versions differ',
     why: 'Probes, mounts and flags change between versions. Without a tag, the image always matches the chart.',
     docs: [chartHelpersSource],
-    check({ values, catalog }) {
+    check(context) {
+      const { values, catalog } = context
+      if (getGitChart(context) === 'unknown') return []
       const tag = read.string(values, controlPlaneTagPath)
       // The installed patch release is unknown, so only minor versions are compared.
       if (tag === '' || parseMinorNumber(tag) === parseMinorNumber(catalog.minor)) return []
       // The rules `image-tag-v` and `image-tag-moving` report these tags.
       if (tag.startsWith('v') || tag === 'latest') return []
       const message = t`The image is ${tag}, but the chart is ${catalog.chartVersion}.`
-      return [
-        {
-          paths: [controlPlaneTagPath],
-          message,
-          fix: fix.safe(t`Use the default tag`, editValue.unset(controlPlaneTagPath)),
-        },
-      ]
+      return [{ paths: [controlPlaneTagPath], message, ...offerTagOfChart(context, fix.safe) }]
     },
     examples: {
       bad: [imageExample({ tag: '0.19.5' })],
@@ -113,6 +109,7 @@ export const imageRules: readonly Rule[] = [
       good: [{}, { chart: '0.36', cluster: { tracksDigest: true }, ...imageExample({ tag: '0.36.1' }) }],
     },
   },
+  gitChartTagRule,
   {
     id: 'image-tag-moving',
     severity: 'warning',
@@ -128,9 +125,10 @@ export const imageRules: readonly Rule[] = [
     title: 'This image cannot be pulled',
     why: 'Unlike Kubernetes, vCluster tags its images without a leading v.',
     docs: ['loft-sh/vcluster .goreleaser.yaml@v0.36.1'],
-    check({ values, catalog }) {
+    check(context) {
+      const { values, catalog } = context
       const tag = read.string(values, controlPlaneTagPath)
-      if (kubeVersionPattern.test(tag)) return [reportKubeVersionAsTag(tag)]
+      if (kubeVersionPattern.test(tag)) return [reportKubeVersionAsTag(tag, context)]
       if (versionWithVPattern.test(tag)) return [reportLeadingV(tag, catalog)]
       return []
     },
@@ -274,26 +272,26 @@ function checkRegistryInRepository(values: JsonObject, imagePath: Path): readonl
   ]
 }
 
-function checkMovingTags({ values }: RuleContext): readonly RawFinding[] {
+function checkMovingTags(context: RuleContext): readonly RawFinding[] {
   const findings: RawFinding[] = []
   for (const imagePath of imagePaths) {
     const imageTagPath = [...imagePath, 'tag']
-    const tag = read.string(values, imageTagPath)
+    const tag = read.string(context.values, imageTagPath)
     if (!movingTagNames.includes(tag)) continue
     findings.push({
       paths: [imageTagPath],
       message: t`The tag "${tag}" may point to another image tomorrow.`,
-      fix: fix.safe(t`Use the default tag`, editValue.unset(imageTagPath)),
+      ...offerTagOfChart(context, fix.safe, imageTagPath),
     })
   }
   return findings
 }
 
-function reportKubeVersionAsTag(tag: string): RawFinding {
+function reportKubeVersionAsTag(tag: string, context: RuleContext): RawFinding {
   return {
     paths: [controlPlaneTagPath],
     message: t`${tag} is a version of Kubernetes, not of vCluster: set it under controlPlane.distro.k8s.`,
-    fix: fix.toConfirm(t`Use the default tag`, editValue.unset(controlPlaneTagPath)),
+    ...offerTagOfChart(context, fix.toConfirm),
   }
 }
 
