@@ -161,8 +161,13 @@ async function printFolderComparison(
     )
   }
   assertChartVersionSupported(options.chart)
-  const from = { folder: fromPath, files: await readNamedFiles(io, fromPath) }
-  const to = { folder: toPath, files: await readNamedFiles(io, toPath) }
+  const readVersion = async (folder: string) => ({
+    folder,
+    files: await readNamedFiles(io, folder),
+    entries: await io.listFilesRecursively?.(folder),
+  })
+  const from = await readVersion(fromPath)
+  const to = await readVersion(toPath)
   const { affectedClusters, difference, isSafeToApply } = await planRepositories(
     { from, to, chart: options.chart },
     io,

@@ -21,6 +21,8 @@ import type { InstallationRoute, WrapperInputs } from '../trace/traced-cluster.t
 import { toMinor } from '../../core/text/formats/minor.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 import { readValues } from '../../core/text/values/yaml.ts'
+import type { FolderEntry } from '../trace/files/read-entries.ts'
+import { listChartFiles, readFingerprint } from './wrapper-files.ts'
 
 // Evaluates one version of a repository, such as the base of a pull request, into a snapshot. Two snapshots
 // can then be compared. The two versions are in different folders, so the file paths in a snapshot are
@@ -33,6 +35,13 @@ import { readValues } from '../../core/text/values/yaml.ts'
 export interface RepositoryVersion {
   readonly folder: string
   readonly files: readonly NamedFile[]
+  /** Gives access to the content of those `files` that have no text. */
+  readonly entries?: readonly FolderEntry[] | null | undefined
+}
+
+/** Here, `textsByFile` also has a fingerprint of each file that the templates may read. */
+interface WrapperSnapshot extends Omit<WrapperInputs, 'chartFolders'> {
+  readonly unreadableFiles: readonly string[]
 }
 
 /** The facts about a virtual cluster that are compared between two versions of a repository. */
@@ -51,7 +60,7 @@ export interface ClusterSnapshot {
   readonly identity: ReleaseIdentity
   /** Set if Flux, Argo CD or Kustomize installs the cluster. */
   readonly route?: InstallationRoute | undefined
-  readonly wrapperInputs?: WrapperInputs | undefined
+  readonly wrapperInputs?: WrapperSnapshot | undefined
   /**
    * The Flux and Argo CD objects that install the cluster. The first is its HelmRelease or Application, and
    * each further object applies the one before.
@@ -101,9 +110,8 @@ export interface SnapshotPair {
 }
 
 /** What the snapshots of all clusters need to know about their repository. */
-interface RepositoryContext {
+interface RepositoryContext extends Pick<RepositoryVersion, 'files' | 'entries'> {
   readonly repository: RepositoryWithFiles
-  readonly files: readonly NamedFile[]
   readonly getRelativePath: (file: NamedFile) => string
   readonly unevaluatedInputs: readonly UnevaluatedInputs[]
   /** Converts a path that starts at the root which the evaluation has detected. */
@@ -113,6 +121,7 @@ interface RepositoryContext {
 export async function createRepositorySnapshot({
   folder,
   files,
+  entries,
 }: RepositoryVersion): Promise<RepositorySnapshot> {
   const folderPrefix = `${toNormalizedPath(folder)}/`
   const getRelativePath = ({ name }: NamedFile): string => {
@@ -132,6 +141,7 @@ export async function createRepositorySnapshot({
   const context: RepositoryContext = {
     repository,
     files,
+    entries,
     getRelativePath,
     unevaluatedInputs: listUnevaluatedInputs(textsByFilePath),
     toRelativePath,
@@ -145,7 +155,7 @@ export async function createRepositorySnapshot({
       route: { ...foundation.route, entryFile: toRelativePath(foundation.route.entryFile) },
     })),
     rootKustomizations: new Set(rootKustomizations.map(toRelativePath)),
-    clusters: clusters.map((cluster) => createClusterSnapshot(cluster, context)),
+    clusters: await Promise.all(clusters.map((cluster) => createClusterSnapshot(cluster, context))),
     importProblems,
     filesByPath: new Map(files.map((file) => [getRelativePath(file), file])),
     getRelativePath,
@@ -160,7 +170,10 @@ function isHarmless(problem: ImportProblem): boolean {
   return problem.hidesNoCluster === true
 }
 
-function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryContext): ClusterSnapshot {
+async function createClusterSnapshot(
+  cluster: ImportedCluster,
+  context: RepositoryContext,
+): Promise<ClusterSnapshot> {
   const { file, importedRelease, isInstallerFound, tracedCluster } = cluster
   const filePath = context.getRelativePath(file)
   const facts = tracedCluster ? getTracedFacts(tracedCluster, context) : getSingleFileFacts(cluster, filePath)
@@ -171,7 +184,7 @@ function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryCont
     importedRelease,
     isInstallerFound,
     definition: findInstallerInRepository(cluster, context.files),
-    wrapperInputs: findWrapperInputs(cluster, context),
+    wrapperInputs: await findWrapperInputs(cluster, context),
     unevaluatedInputs: selectUnevaluatedInputs(cluster, context),
   }
 }
@@ -240,15 +253,28 @@ function getSingleFileFacts(
   }
 }
 
-function findWrapperInputs(
+async function findWrapperInputs(
   cluster: ImportedCluster,
-  { repository, toRelativePath }: RepositoryContext,
-): WrapperInputs | undefined {
+  { repository, toRelativePath, files, entries }: RepositoryContext,
+): Promise<WrapperSnapshot | undefined> {
   const tracedCluster = cluster.tracedCluster ?? traceWithEnclosingChart(cluster, repository)
   const inputs = tracedCluster?.wrapperChart?.readOwnInputs()
   if (!inputs) return undefined
   const textsByFile = new Map([...inputs.textsByFile].map(([file, text]) => [toRelativePath(file), text]))
-  return { ...inputs, textsByFile }
+  const unreadableFiles: string[] = []
+  for (const { folder, mayRead } of inputs.chartFolders) {
+    const chartYaml = toNormalizedPath(folder, 'Chart.yaml')
+    const openedFolder = toNormalizedPath(repository.getFile(chartYaml).name, '..')
+    for (const { path, file } of listChartFiles(entries ?? files, openedFolder)) {
+      if (!mayRead(path)) continue
+      const name = toNormalizedPath(toRelativePath(chartYaml), '..', path)
+      const fingerprint = await readFingerprint(file)
+      if (fingerprint === null) unreadableFiles.push(name)
+      // Unlike a template, such a file is found by its path.
+      textsByFile.set(name, `${path} ${fingerprint}`)
+    }
+  }
+  return { valuesByPath: inputs.valuesByPath, textsByFile, unreadableFiles }
 }
 
 /** A file such as `values-prod.yaml` is imported on its own, but belongs to the wrapper chart around it. */

@@ -73,6 +73,8 @@ export function describeWrapperChanges(before: ClusterSnapshot, after: ClusterSn
       ? `${file} of the wrapper chart changes.`
       : `${file} is removed from the wrapper chart.`
   })
+  for (const file of after.wrapperInputs?.unreadableFiles ?? [])
+    sentences.push(`${file} of the wrapper chart cannot be read, so it is not compared.`)
 
   const oldValues = before.wrapperInputs?.valuesByPath
   const newValues = after.wrapperInputs?.valuesByPath

@@ -18,6 +18,10 @@ const vclusterNamePattern = /vcluster(?![-_]?(?:platform|hpm|control-plane|runti
 
 export const hasVclusterWord = (nameOrPath: string): boolean => vclusterNamePattern.test(nameOrPath)
 
+/** Accepts `values-test.yaml`, `values/prod.yaml` and `envs/prod.yaml`, from the folder of a chart. */
+export const isNamedLikeValuesFile = (path: string): boolean =>
+  /\.ya?ml$/.test(path) && /(?<![a-z])values(?![a-z])|^(?:ci|envs?|environments)\//i.test(path)
+
 // Test 1: hints.
 
 /**

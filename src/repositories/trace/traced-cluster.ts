@@ -55,8 +55,10 @@ export interface InstallationRoute {
 
 /** What determines the objects that a wrapper chart installs beside vCluster. */
 export interface WrapperInputs {
-  /** Its templates without comments, and the files that they may read. */
+  /** Its templates without comments. */
   readonly textsByFile: ReadonlyMap<string, string>
+  /** The wrapper and its own subcharts. `mayRead` accepts the further files in `folder` that matter. */
+  readonly chartFolders: readonly { readonly folder: string; readonly mayRead: (path: string) => boolean }[]
   /** The values that the templates may read, by dotted path. */
   readonly valuesByPath: ReadonlyMap<string, Json | undefined>
 }

@@ -5,6 +5,7 @@ import { listFilesRecursively, type Repository, toNormalizedPath } from '../repo
 import type { WrapperInputs } from '../traced-cluster.ts'
 import { getStringOrEmpty, toPlainJson } from '../traced.ts'
 import { listAllDependencies, type RepositoryChart } from './repository-chart.ts'
+import { createFilesReadCheck } from './files-references.ts'
 
 // Collects the templates of a wrapper chart and the values that they may read. It searches their text,
 // because rendering misses the branches that depend on the host cluster or on values that we cannot read.
@@ -21,8 +22,6 @@ const definitionPattern = /\bdefine "([^"\n]*)"/g
 const inclusionPattern = /\b(?:include|template) "([^"\n]*)"/g
 /** Matches a blank line, a YAML comment without an action of the template, or a comment of the template. */
 const emptyLinePattern = /^\s*(?:#(?!.*\{\{)|\{\{-? ?\/\*[^*]*\*\/ ?-?\}\}\s*$|$)/
-/** Helm does not offer these files in `.Files`. */
-const chartFilePattern = /^(?:templates\/|charts\/|values\.yaml$|(?:Chart|requirements)\.(?:yaml|lock)$)/
 
 export function readWrapperInputs(repository: Repository, charts: readonly OwnChart[]): WrapperInputs {
   const textsByFile = new Map(charts.flatMap(({ folder }) => readTemplates(repository, folder)))
@@ -38,24 +37,33 @@ export function readWrapperInputs(repository: Repository, charts: readonly OwnCh
     ]
     for (const path of paths) valuesByPath.set(formatPath([...chart.key, ...path]), getAtPath(values, path))
   }
-  return { textsByFile, valuesByPath }
+  const chartFolders = charts.map((chart) => ({
+    folder: chart.folder,
+    mayRead: createReadCheck(repository, chart, code),
+  }))
+  return { textsByFile, valuesByPath, chartFolders }
 }
 
-/** Reads the templates of a chart, and its other files if a template uses `.Files`. */
+function createReadCheck(repository: Repository, { folder, values }: RepositoryChart, code: string) {
+  const valuesText = JSON.stringify(toPlainJson(values)).replaceAll('\\"', '"')
+  const mayRunValues = /\btpl\b/.test(code) || includesRemoteTemplate(code)
+  const mayReadFile = createFilesReadCheck(mayRunValues ? code + valuesText : code, valuesText)
+  // Helm renders templates with any extension, but we load only the usual ones.
+  const isUnloadedTemplate = (path: string): boolean =>
+    path.startsWith('templates/') &&
+    !path.endsWith('NOTES.txt') &&
+    !repository.files.has(toNormalizedPath(folder, path))
+  return (path: string): boolean => mayReadFile(path) || isUnloadedTemplate(path)
+}
+
 function readTemplates(
   repository: Repository,
   folder: string,
 ): readonly (readonly [file: string, text: string])[] {
-  const readText = (file: string): string => repository.files.get(file) ?? ''
-  const templates = listFilesRecursively(repository, toNormalizedPath(folder, 'templates'))
+  return listFilesRecursively(repository, toNormalizedPath(folder, 'templates'))
     .filter((file) => !file.endsWith('NOTES.txt'))
-    .map((file) => [file, removeEmptyLines(readText(file))] as const)
+    .map((file) => [file, removeEmptyLines(repository.files.get(file) ?? '')] as const)
     .filter(([, text]) => text !== '')
-  if (!templates.some(([, text]) => text.includes('.Files'))) return templates
-  const otherFiles = listFilesRecursively(repository, folder).filter(
-    (file) => !chartFilePattern.test(folder === '' ? file : file.slice(folder.length + 1)),
-  )
-  return [...templates, ...otherFiles.map((file) => [file, readText(file)] as const)]
 }
 
 function removeEmptyLines(text: string): string {
