@@ -4,11 +4,10 @@ import { isObject } from '../core/text/json.ts'
 import { hasExternalPlaceholder } from '../core/text/values/placeholders.ts'
 import { isSameJson } from '../core/text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
-import { resolveChartOfArchive, isLoftChartRepository, isVclusterChart } from './vcluster-chart-name.ts'
+import { resolveChartAddress, isLoftChartRepository, isVclusterChart } from './vcluster-chart-name.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions } from './result.ts'
 import { findVclusterSubchartValues } from './subchart-values.ts'
 import { detectValuesFormat } from './versions/values-format.ts'
-import { describeGitAddress } from './git-chart.ts'
 
 // An imported text can install several Helm releases, of any chart. This file selects the one to import.
 //
@@ -39,9 +38,7 @@ export function chooseRelease(
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): FoundRelease | ImportFailure {
-  const ratings = candidates
-    .map(resolveGitAddress)
-    .map((release) => ({ release, rating: rateCertainty(release, knownSettings) }))
+  const ratings = candidates.map((release) => ({ release, rating: rateCertainty(release, knownSettings) }))
   const bestRating = Math.max(...ratings.map(({ rating }) => rating))
   if (bestRating === certainty.none) return createOtherChartFailure(candidates)
 
@@ -51,11 +48,7 @@ export function chooseRelease(
   const selectedRelease = soleRelease ?? findRequestedRelease(releasesByLabel, options.release)
   if (!selectedRelease) return createSeveralReleasesFailure(releasesByLabel)
   // The chart may be named by its archive, whose file name contains both the chart's name and its version.
-  return resolveChartOfArchive(selectedRelease)
-}
-
-function resolveGitAddress(release: FoundRelease): FoundRelease {
-  return { ...release, chart: { ...release.chart, ...describeGitAddress(release.chart.name ?? '') } }
+  return resolveChartAddress(selectedRelease)
 }
 
 function rateCertainty(release: FoundRelease, knownSettings: KnownSettingsTree): number {

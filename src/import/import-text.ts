@@ -21,7 +21,7 @@ import { applyDefaultChartVersion } from './versions/default-chart-version.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions, type ImportResult } from './result.ts'
 import { explainUnrecognisedText } from './notes/unrecognised.ts'
 import { detectValuesFormat } from './versions/values-format.ts'
-import { type SubchartValues, findVclusterSubchartValues } from './subchart-values.ts'
+import { type SubchartValues, findVclusterSubchartValues, readEnclosedValues } from './subchart-values.ts'
 import { isNewerThanRules, resolveVersion } from '../core/chart/releases/resolve-version.ts'
 import { buildValuesShape } from '../core/chart/catalog/values-shape.ts'
 
@@ -173,7 +173,9 @@ function extractVcluster(
 ): VclusterInText {
   // A version such as `${VERSION:-0.33.1}` becomes its default, and a missing one comes from Chart.yaml.
   const outerRelease = applyVersionFromChartYaml(applyDefaultChartVersion(foundRelease), options)
-  const subchart = findVclusterSubchartValues(outerRelease.values, knownSettings, outerRelease.chart.name)
+  const subchart = options.enclosingChart
+    ? readEnclosedValues(outerRelease.values, options.enclosingChart)
+    : findVclusterSubchartValues(outerRelease.values, knownSettings, outerRelease.chart.name)
   const release = subchart ? narrowToSubchart(outerRelease, subchart) : outerRelease
   return {
     outerRelease,

@@ -3,7 +3,7 @@ import { inputLimits } from '../core/text/values/limits.ts'
 import type { FoundRelease, ReleaseInputs } from './found-release.ts'
 import { readDocuments } from './objects/read-documents.ts'
 import { applyDefaultChartVersion } from './versions/default-chart-version.ts'
-import { type ChartTest, resolveChartOfArchive, isVclusterChart } from './vcluster-chart-name.ts'
+import { type ChartTest, resolveChartAddress, isVclusterChart } from './vcluster-chart-name.ts'
 import { findReleasesThatScriptInstalls } from './shell/script.ts'
 import { unrollLoops } from './shell/shell-loops.ts'
 import { readTerraform, type TerraformOptions } from './terraform/terraform.ts'
@@ -38,7 +38,7 @@ export function findInstallationsInFile(text: string, options: FileOptions): rea
   )
   // A version may also come from a default, as in `${VERSION:-0.33.1}`, or from a name such as
   // `vcluster-0.36.1.tgz`.
-  const versionedReleases = vclusterReleases.map(applyDefaultChartVersion).map(resolveChartOfArchive)
+  const versionedReleases = vclusterReleases.map(applyDefaultChartVersion).map(resolveChartAddress)
   return versionedReleases.filter(hasUnmergedInputs)
 }
 

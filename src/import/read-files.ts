@@ -5,14 +5,17 @@ import { isSameJson, getAtPath } from '../core/text/values/tree.ts'
 import { keepHeaderVersionUnlessOutdated } from './versions/header-version.ts'
 import { findTargetAndCompatibleMinors } from './versions/minors.ts'
 import { importFileText } from './read-input.ts'
-import type {
-  ImportedRelease,
-  ImportOptions,
-  ImportResult,
-  ReleaseDefinition,
-  ReleaseNameAndNamespace,
-  ValueLocator,
+import {
+  createCautionNote,
+  type EnclosingChart,
+  type ImportedRelease,
+  type ImportOptions,
+  type ImportResult,
+  type ReleaseDefinition,
+  type ReleaseNameAndNamespace,
+  type ValueLocator,
 } from './result.ts'
+import { t } from '../i18n/index.ts'
 
 // Imports several files as one release, like `helm install -f a.yaml -f b.yaml`, and finds the file and line
 // that set a value.
@@ -26,6 +29,7 @@ interface InputFile {
   /** Null if the file is not text. */
   readonly encoding?: FileEncoding | null | undefined
   readonly dependencyVersion?: ImportOptions['dependencyVersion']
+  readonly enclosingChart?: ImportOptions['enclosingChart']
 }
 
 /** The result of importing one file on its own. */
@@ -41,13 +45,34 @@ export async function importFilesAsRelease(
   options: ImportOptions,
 ): Promise<ImportResult> {
   const importedFiles: ImportedFile[] = []
-  for (const { name, text, encoding, dependencyVersion } of files) {
-    const result = await importFileText(text, { ...options, encoding, dependencyVersion, path: name })
+  for (const { name, text, encoding, dependencyVersion, enclosingChart } of files) {
+    const result = await importFileText(text, {
+      ...options,
+      encoding,
+      dependencyVersion,
+      enclosingChart,
+      path: name,
+    })
     if (!result.ok) return { ...result, file: name }
-    importedFiles.push({ name, fileRelease: result })
+    importedFiles.push({
+      name,
+      fileRelease: enclosingChart ? await addEnclosingChart(result, enclosingChart) : result,
+    })
   }
   const soleFile = importedFiles.length === 1 ? importedFiles[0] : undefined
   return soleFile ? soleFile.fileRelease : mergeFiles(importedFiles)
+}
+
+async function addEnclosingChart(
+  release: ImportedRelease,
+  enclosingChart: EnclosingChart,
+): Promise<ImportedRelease> {
+  const { base, ...chartWithoutBase } = enclosingChart
+  if (!base) return { ...release, enclosingChart }
+  const note = createCautionNote(t`These values are read on top of ${base.name}, as in Helm.`)
+  return locateValuesAlsoInReferencedFiles({ ...release, enclosingChart, notes: [...release.notes, note] }, [
+    { ...base, enclosingChart: chartWithoutBase },
+  ])
 }
 
 /** Merges the releases of several files into one. */
@@ -77,6 +102,7 @@ async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelea
     definition: findLastInstallerDefinition(files),
     // If vCluster is a dependency of a wrapper chart, its values are below this key.
     wrapperKey: fileReleases.findLast(({ wrapperKey }) => wrapperKey)?.wrapperKey,
+    enclosingChart: fileReleases[0]?.enclosingChart,
     ...selectChartVersion(fileReleases),
     gitChart: fileReleases.findLast(({ gitChart }) => gitChart)?.gitChart,
     openChartVersion: fileReleases.findLast(({ openChartVersion }) => openChartVersion)?.openChartVersion,
@@ -176,8 +202,8 @@ export async function locateValuesAlsoInReferencedFiles(
   referencedFiles: readonly InputFile[],
 ): Promise<ImportedRelease> {
   const importedFiles: ImportedFile[] = []
-  for (const { name, text } of referencedFiles) {
-    const result = await importFileText(text, { shouldReadLikeHelm: true })
+  for (const { name, text, enclosingChart } of referencedFiles) {
+    const result = await importFileText(text, { shouldReadLikeHelm: true, enclosingChart })
     if (result.ok) importedFiles.push({ name, fileRelease: result })
   }
   if (importedFiles.length === 0) return release
@@ -216,7 +242,8 @@ function locateInFiles(files: readonly ImportedFile[], path: Path): ReturnType<V
   for (const { name, fileRelease } of files) {
     const location = fileRelease.locateValue(path)
     const mostKeysFound: number = bestLocation?.foundKeyCount ?? 0
-    if (location && location.foundKeyCount >= mostKeysFound) bestLocation = { ...location, file: name }
+    if (location && location.foundKeyCount >= mostKeysFound)
+      bestLocation = { ...location, file: location.file ?? name }
   }
   return bestLocation
 }

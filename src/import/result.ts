@@ -154,6 +154,15 @@ interface ChartVersionInText {
   readonly isFromHeader?: true
 }
 
+/** The wrapper chart to which a values file belongs. */
+export interface EnclosingChart {
+  readonly folder: string
+  /** The key above vCluster's values: the name or alias of the dependency. */
+  readonly key: string
+  /** The chart's values.yaml and vCluster's part of it, if the file is a further one on top of it. */
+  readonly base?: { readonly name: string; readonly text: string; readonly values: JsonObject } | undefined
+}
+
 /** A virtual cluster that was read from one text, or from several merged files. */
 export interface ImportedRelease {
   readonly ok: true
@@ -180,6 +189,7 @@ export interface ImportedRelease {
    * as a dependency.
    */
   readonly wrapperKey?: string | undefined
+  readonly enclosingChart?: EnclosingChart | undefined
   /** Set if the chart comes from vCluster's Git repository. */
   readonly gitChart?: GitChartRevision | undefined
   /** The exact chart version in the text, `0.35.3`; null if there is none, or only a range. */
@@ -290,6 +300,7 @@ export interface ImportOptions {
   readonly isKnownToBeVcluster?: boolean
   /** The version of vCluster in the `Chart.yaml` beside a values file. */
   readonly dependencyVersion?: string | undefined
+  readonly enclosingChart?: EnclosingChart | undefined
   /** The file path of the text, if it is imported with other files. */
   readonly path?: string | undefined
   /** Objects of other files, from which the text may take values. */

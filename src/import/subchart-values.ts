@@ -3,6 +3,9 @@ import { isObject, type JsonObject, type Path } from '../core/text/json.ts'
 import { isLegacySettingPath } from './legacy/legacy-format.ts'
 import { isVclusterChart } from './vcluster-chart-name.ts'
 import { detectValuesFormat } from './versions/values-format.ts'
+import { mergeValues } from '../core/text/values/coalesce.ts'
+import { read } from '../core/text/values/tree.ts'
+import type { EnclosingChart } from './result.ts'
 
 // A wrapper chart has vCluster as a dependency (a subchart), and keeps vCluster's values below a key such as
 // `vcluster`. This file finds those values.
@@ -45,6 +48,15 @@ export function findVclusterSubchartValues(
     return { values: innerValues, siblingKeys, path: [key] }
   }
   return null
+}
+
+/** Returns vCluster's part of the values for a known wrapper chart, on top of the chart's own. */
+export function readEnclosedValues(outerValues: JsonObject, { key, base }: EnclosingChart): SubchartValues {
+  return {
+    values: mergeValues(base?.values ?? {}, read.object(outerValues, [key])),
+    siblingKeys: Object.keys(outerValues).filter((outerKey) => outerKey !== key),
+    path: [key],
+  }
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { FoundRelease } from './found-release.ts'
+import { describeGitAddress } from './git-chart.ts'
 
 // Recognises the vCluster chart by its name, its repository or the file name of its archive.
 
@@ -21,7 +22,7 @@ const archiveNamePattern = /^(?<name>.*?)-v?(?<version>\d[\w.+-]*)\.tgz$/
 export type ChartTest = (nameOrAddress: string) => boolean
 
 export function isVclusterChart(nameOrAddress: string): boolean {
-  return vclusterChartPattern.test(nameOrAddress)
+  return vclusterChartPattern.test(nameOrAddress) || 'gitChart' in describeGitAddress(nameOrAddress)
 }
 
 /** Checks whether an address is the repository of vCluster's chart, which also has other charts. */
@@ -31,9 +32,11 @@ export function isLoftChartRepository(address: string): boolean {
 
 /**
  * If the chart of a release is an archive such as `vcluster-0.36.1.tgz`, splits that into the chart's name
- * and version. A version that the release already has is kept.
+ * and version. A version that the release already has is kept. A Git address is split likewise.
  */
-export function resolveChartOfArchive(release: FoundRelease): FoundRelease {
+export function resolveChartAddress(release: FoundRelease): FoundRelease {
+  const gitFields = describeGitAddress(release.chart.name ?? '')
+  if (gitFields.gitChart) return { ...release, chart: { ...release.chart, ...gitFields } }
   const { name, version } = archiveNamePattern.exec(release.chart.name ?? '')?.groups ?? {}
   if (name === undefined || version === undefined) return release
   return { ...release, chart: { ...release.chart, name, version: release.chart.version ?? version } }

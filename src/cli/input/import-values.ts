@@ -10,7 +10,7 @@ import {
 import { type ValuesSource, type NamedFile, listSourceFiles } from '../../repositories/index.ts'
 import { importPackageSupport } from './charts.ts'
 import type { NamedText, ReadingIo } from '../command.ts'
-import { addDependencyVersions } from './read-files.ts'
+import { addEnclosingCharts } from './enclosing-chart.ts'
 import { type HelmSetOptionValues, applyHelmSetOptions } from './set-values.ts'
 
 // Imports the values of vCluster from the files of a command, and applies options such as `--set` to them.
@@ -77,6 +77,7 @@ export async function importValues(io: ReadingIo, request: ValuesRequest): Promi
   //    ConfigMap.
   const referencedFiles = [...listSourceFiles(imported.usedObjects, request.valuesSources)]
   imported = await locateValuesAlsoInReferencedFiles(imported, referencedFiles)
+  if (imported.enclosingChart?.base) referencedFiles.push(imported.enclosingChart.base)
 
   // 4. Apply options such as `--set`. They can change both vCluster's values and the wrapper values.
   const withOptions = await applyHelmSetOptions(io, request.setOptions, {
@@ -116,12 +117,16 @@ async function splitOffWrapperValues(
 async function importFiles(
   io: ReadingIo,
   vclusterFiles: readonly NamedText[],
-  { importOptions, hasChartOption, identityFromFolder }: ValuesRequest,
+  { importOptions, hasChartOption, identityFromFolder, vclusterPath }: ValuesRequest,
 ): Promise<ImportResult> {
-  // If nothing else supplies the chart version, we look for a Chart.yaml beside each file. The Chart.yaml of
-  // a wrapper chart has the version in its dependency on vCluster.
-  const isVersionSupplied = hasChartOption || identityFromFolder !== undefined
-  const filesToImport = isVersionSupplied ? vclusterFiles : await addDependencyVersions(io, vclusterFiles)
+  // A scan of the folder, or the user's own chart in `--chart`, has already dealt with a wrapper chart.
+  const isChartKnown = vclusterPath !== undefined || identityFromFolder !== undefined
+  const files = isChartKnown
+    ? vclusterFiles
+    : await addEnclosingCharts(io, vclusterFiles, vclusterFiles[0]?.name)
+  const filesToImport = hasChartOption
+    ? files.map((file) => ({ ...file, dependencyVersion: undefined }))
+    : files
   const importResult = await importFilesAsRelease(filesToImport, importOptions)
   if (!importResult.ok || !identityFromFolder) return importResult
 

@@ -249,7 +249,10 @@ function createFileRewriter(
   importOptions: ImportOptions,
 ): LoadedRelease['rewriteValuesInFile'] {
   return async (importedRelease, values) => {
-    const replacement = await writeValuesBackOrExtract(text, importedRelease, values, importOptions)
+    const replacement = await writeValuesBackOrExtract(text, importedRelease, values, {
+      ...importOptions,
+      enclosingChart: importedRelease.enclosingChart,
+    })
     // A text with only the values is never written over the file, so it may contain secrets.
     if (!replacement.isWholeFile) return replacement
     const changedFile = { name, before: text, after: replacement.text }

@@ -1,20 +1,15 @@
 import { inputLimits, importFileText } from '../../import/index.ts'
 import { decodeFile } from '../../core/index.ts'
 import { isZip, type NamedFile, readRelevantEntries, unzip } from '../../repositories/index.ts'
-import { type NamedText, type PathOrText, type ReadingIo } from '../command.ts'
+import { type PathOrText, type ReadingIo } from '../command.ts'
 import { addFileSecrets } from '../secrets/add-file-secrets.ts'
 import { UsageError } from '../usage-error.ts'
 import { readBytes, readPathOrText } from './read-input.ts'
 
-// Reads the files that a command is given: single files, folders and zip archives. It also reads the
-// `Chart.yaml` beside a values file, to find the version of vCluster.
+// Reads the files that a command is given: single files, folders and zip archives.
 
 /** Matches the last part of a file path, such as `values.yaml` in `chart/values.yaml`. */
 const baseNamePattern = /[^/\\]*$/
-const yamlOrJsonExtensionPattern = /\.(?:ya?ml|json)\b/
-
-/** Besides `Chart.yaml`, these files can state the version of a dependency. */
-const dependencyFileNames = ['Chart.lock', 'requirements.yaml', 'requirements.lock']
 
 /**
  * Reads the files that an argument stands for: a single file, the files in a folder, or those in a zip
@@ -83,30 +78,4 @@ export async function readSiblingFile(
     (bytes) => decodeFile(bytes)?.text,
     () => undefined,
   )
-}
-
-/**
- * Adds `dependencyVersion` to each file. If the file holds the values of a chart that has vCluster as a
- * dependency, that is the version of the dependency. Otherwise it is undefined.
- */
-export function addDependencyVersions(io: ReadingIo, files: readonly NamedText[]) {
-  return Promise.all(
-    files.map(async (file) => ({ ...file, dependencyVersion: await findSiblingChartVersion(io, file) })),
-  )
-}
-
-async function findSiblingChartVersion(io: ReadingIo, valuesFile: NamedText): Promise<string | undefined> {
-  if (!yamlOrJsonExtensionPattern.test(valuesFile.name)) return undefined
-  const chartYaml = await readSiblingFile(io, valuesFile.name, 'Chart.yaml')
-  if (chartYaml === undefined) return undefined
-  const chartFiles = [
-    { name: 'Chart.yaml', text: chartYaml },
-    { name: 'values.yaml', text: valuesFile.text },
-  ]
-  for (const name of dependencyFileNames) {
-    const text = await readSiblingFile(io, valuesFile.name, name)
-    chartFiles.push({ name, text: text ?? '' })
-  }
-  const { findDependencyVersion } = await import('./dependency-version.ts')
-  return findDependencyVersion(chartFiles)
 }

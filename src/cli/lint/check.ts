@@ -96,7 +96,8 @@ export async function checkTarget(
  */
 function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
   // A HelmRelease, for example, is its own installer. For a plain values file, the scan looks for one.
-  const hasNoInstaller = target.identityFromFolder?.installer === null
+  const hasNoInstaller =
+    target.identityFromFolder?.installer === null || target.repository?.traced.isEnvironmentFile === true
   // `isInstallerFound` is null for "cannot tell": the scan had to skip a part of the repository.
   const mayInstallerBeInSkippedPart = target.cluster?.isInstallerFound === null
   return hasNoInstaller && mayInstallerBeInSkippedPart

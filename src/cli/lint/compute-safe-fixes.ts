@@ -7,6 +7,7 @@ import {
   emptyStartingPoint,
   type LoadedChart,
   type Config,
+  getAtPath,
 } from '../../core/index.ts'
 import type { ImportedRelease } from '../../import/index.ts'
 import { performAction } from '../../wizard/actions/perform.ts'
@@ -46,7 +47,8 @@ export function computeSafeFixes(inputs: FixInputs, options: FindingFilterOption
     runRulesHidingAssumedNamespace(config, chart, deriveOptions, inputs.assumedNames)
 
   const result = applyAllSafeFixes(verdict.config, runRules, {
-    shouldFix: (finding) => printedFindingIds.has(formatIdWithoutListIndices(finding)),
+    shouldFix: (finding) =>
+      printedFindingIds.has(formatIdWithoutListIndices(finding)) && !needsEditOfBase(finding, importResult),
     applyFix: (config, patch) => applyFixLikeWebPage(config, patch, chart),
   })
 
@@ -56,6 +58,15 @@ export function computeSafeFixes(inputs: FixInputs, options: FindingFilterOption
     (finding) => !remainingFindingIds.has(formatExactId(finding)),
   )
   return { ...result, applied: resolvedFindings }
+}
+
+/** A fix for one values file of a wrapper chart leaves the shared values.yaml as it is. */
+function needsEditOfBase({ fix }: Finding, { enclosingChart }: ImportedRelease): boolean {
+  const baseValues = enclosingChart?.base?.values
+  if (!baseValues) return false
+  return (fix?.patch.edits ?? []).some(
+    ({ op, path }) => op !== 'set' && getAtPath(baseValues, path) !== undefined,
+  )
 }
 
 /** Collects what the rules need to know besides the values, such as the team's rules and the other files. */

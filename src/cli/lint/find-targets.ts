@@ -5,6 +5,7 @@ import { readFolder, readSiblingFile } from '../input/read-files.ts'
 import type { Coverage } from './coverage.ts'
 import type { LintTarget, LintTargets } from './folder-targets.ts'
 import { readPathOrText } from '../input/read-input.ts'
+import { addEnclosingCharts } from '../input/enclosing-chart.ts'
 
 // Finds the virtual clusters that `lint` has to check, its targets, in the files and folders on the command
 // line.
@@ -81,6 +82,9 @@ async function findFileTargets(
   const chartYamlText = await readSiblingFile(io, file.name, 'Chart.yaml')
   const importResult = await importIfAboutVcluster(file, { chartYamlText })
   if (importResult) return listReleaseTargets(file, importResult)
+  // Only the wrapper chart reveals an alias of the dependency.
+  const [fileWithChart] = await addEnclosingCharts(io, [file])
+  if (fileWithChart?.enclosingChart) return [wholeFileTarget]
   // A syntax error may be why a values file was not recognised. Skipping the file would hide that error.
   return (await isBrokenValuesFile(io, file)) ? [wholeFileTarget] : []
 }

@@ -4,7 +4,7 @@ import { type NamedText, type ExitCode, type Io, printUnredacted } from '../comm
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 import {
   type ImportResult,
-  importFileText,
+  importFilesAsRelease,
   type TextWithNewValues,
   type ValueLocator,
 } from '../../import/index.ts'
@@ -100,7 +100,9 @@ async function fixInMemory(request: FixRequest): Promise<FixedFile | null> {
 
   // The import takes the ID of a chart, such as `0.36`, and not a loaded chart.
   const chartMinor = chooseImportTarget(chart)
-  const reimportResult = await importFileText(newFile.text, {
+  const enclosingChart = newFile.isWholeFile ? importResult.enclosingChart : undefined
+  const fileToImport = { name: request.originalFile.name, text: newFile.text, enclosingChart }
+  const reimportResult = await importFilesAsRelease([fileToImport], {
     release: originalConfig.release.name,
     chart: chartMinor,
     shouldReadLikeHelm: true,
@@ -149,6 +151,12 @@ async function overwriteFile(
     const reason =
       'its values cannot be replaced where they are. To print the fixed values, leave out --write'
     return reportWithoutFixing(request, io, reason)
+  }
+  const chartFolder = request.importResult.enclosingChart?.folder
+  if (fixedFile.hasChanges && chartFolder !== undefined) {
+    const { isSharedBase } = await import('../input/wrapper-file.ts')
+    if (await isSharedBase(io, filePath, chartFolder))
+      return reportWithoutFixing(request, io, 'other values files build on it. Fix the whole folder instead')
   }
   if (fixedFile.hasChanges || request.originalFile.damagedText) {
     const newText = request.replaceInWholeFile(fixedFile.text)
@@ -230,7 +238,7 @@ function buildRuleOptionsForFixedFile(
 ): DeriveOptions {
   const originalOptions = buildFixDeriveOptions(request)
   if (!reimportResult.ok) return { ...originalOptions, convertedFromDistro: null }
-  const files = [{ ...request.originalFile, text }]
+  const files = [{ ...request.originalFile, text }, ...request.files.slice(1)]
   return {
     ...originalOptions,
     convertedFromDistro: reimportResult.convertedFromDistro,

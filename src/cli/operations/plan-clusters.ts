@@ -1,3 +1,4 @@
+import { normalize } from 'node:path'
 import type { HostFacts } from '../../core/cluster/host/index.ts'
 import {
   compareWithRunningClusters,
@@ -5,11 +6,14 @@ import {
   assessClusters,
   type AssessedCluster,
   type ClustersAssessment,
+  type ImportedCluster,
+  listClusterFiles,
 } from '../../repositories/index.ts'
 import { type PathOrText, type ReadingIo, nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 import { readNamedFiles } from '../input/read-files.ts'
 import { UsageError } from '../usage-error.ts'
 import { getInputName } from '../input/read-input.ts'
+import { readEnclosingChart } from '../input/enclosing-chart.ts'
 
 // The work behind `plan FOLDER`: the next safe upgrade of every virtual cluster in a repository or on a host
 // cluster.
@@ -59,6 +63,8 @@ async function assessInputs(
   for (const input of inputs) {
     for (const file of await readNamedFiles(io, input)) files.push(file)
   }
+  const chartFiles = await readMissingChartFiles(io, inputs, files)
+  files.push(...chartFiles)
   const { today = '' } = createCliDeriveOptions()
   const runningClusters = hostFacts?.virtualClusters ?? []
   const options = { today, fallbackChartVersion, runningClusters, fastEncodings: nodeJsEncodings }
@@ -71,12 +77,30 @@ async function assessInputs(
   })
   io.progress?.('') // Clears the progress line.
 
+  const isNamedByUser = (cluster: ImportedCluster): boolean =>
+    !chartFiles.includes(cluster.file) || listClusterFiles(cluster).some((file) => !chartFiles.includes(file))
   // Null tells the comparison that no files were read, whereas an empty list means that the files have no
   // virtual cluster.
   const wereFilesRead = inputs.length > 0
-  const clustersInFiles = wereFilesRead ? filesAssessment.clusters : null
+  const clustersInFiles = wereFilesRead ? filesAssessment.clusters.filter(isNamedByUser) : null
   const clusters = await compareWithRunningClusters(clustersInFiles, hostFacts, options)
   return { ...filesAssessment, clusters: clusters.toSorted(compareBlockedFirst) }
+}
+
+/** Reads the wrapper charts of those values files that are named without their chart. */
+async function readMissingChartFiles(
+  io: ReadingIo,
+  inputs: readonly PathOrText[],
+  files: readonly NamedFile[],
+): Promise<readonly NamedFile[]> {
+  const chartFiles: NamedFile[] = []
+  for (const input of inputs) {
+    const chart = await readEnclosingChart(io, getInputName(input))
+    for (const file of chart?.files ?? []) {
+      if (![...files, ...chartFiles].some(({ name }) => normalize(name) === file.name)) chartFiles.push(file)
+    }
+  }
+  return chartFiles
 }
 
 function describeEmptyInputs(inputs: readonly PathOrText[]): string {

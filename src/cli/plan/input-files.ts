@@ -38,8 +38,13 @@ export function findWrapperChartFolder({ runningSide, newSideAsWritten }: Loaded
   const wrapperSides = [runningSide, newSideAsWritten].filter(
     ({ declaredChart }) => declaredChart?.versionSource === 'Chart.yaml',
   )
-  // We take the folder of a side's last file as the folder of its chart.
-  const folders = [...new Set(wrapperSides.map(({ sources }) => dirname(sources.at(-1)?.name ?? '')))]
+  const folders = [
+    ...new Set(
+      wrapperSides.map(
+        ({ enclosingChart, sources }) => enclosingChart?.folder ?? dirname(sources.at(-1)?.name ?? ''),
+      ),
+    ),
+  ]
   return folders.length === 1 ? folders[0] : undefined
 }
 

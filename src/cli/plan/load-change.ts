@@ -174,7 +174,7 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
 async function readSides(io: ReadingIo, options: PlanChangeOptions): Promise<ChangeSides | null> {
   const runningInput = await readRunningSide(io, options)
   if (!runningInput) return null
-  const importedNewSide = await readSide(io, '--to', options.to)
+  const importedNewSide = await readSide(io, 'to', options)
   if (!importedNewSide) return null
   // A comment at the top of a file may state its chart version. That version is dropped if a better source
   // gives one.

@@ -1,3 +1,4 @@
+import { relative } from 'node:path'
 import {
   compareMinors,
   defaultConfig,
@@ -7,11 +8,11 @@ import {
   type Release,
 } from '../../core/index.ts'
 import { type ImportedRelease, importFilesAsRelease } from '../../import/index.ts'
-import { type NamedText, type PathOrText, type ReadingIo } from '../command.ts'
-import { addDependencyVersions } from '../input/read-files.ts'
+import { type NamedText, type ReadingIo } from '../command.ts'
+import { addEnclosingCharts, type FileWithChart, omitBase } from '../input/enclosing-chart.ts'
 import { UsageError } from '../usage-error.ts'
 import type { PlanChangeOptions } from './options.ts'
-import { readPathOrText } from '../input/read-input.ts'
+import { getInputName, readPathOrText } from '../input/read-input.ts'
 import { loadChartVersionOrThrow } from '../input/built-in-charts.ts'
 import { printRemarksAndGetRelease } from '../input/print-remarks.ts'
 import { findNewestMinorInRange } from '../../repositories/index.ts'
@@ -37,7 +38,7 @@ export async function readRunningSide(
   options: PlanChangeOptions,
 ): Promise<{ readonly runningSide: PlanSide; readonly hasLegacyValues: boolean } | null> {
   const versionFromOption = options.fromChart ?? null
-  const runningSide = await readSide(io, '--from', options.from, chooseConversionMinor(versionFromOption))
+  const runningSide = await readSide(io, 'from', options, chooseConversionMinor(versionFromOption))
   if (!runningSide) return null
   if (versionFromOption !== null) return { runningSide, hasLegacyValues: isLegacyVersion(versionFromOption) }
   // The importer sets `convertedFromDistro`, for example to `k3s`, only if it has converted legacy values.
@@ -66,15 +67,16 @@ function chooseConversionMinor(runningVersion: string | null): string {
  */
 export async function readSide(
   io: ReadingIo,
-  optionName: string,
-  pathsOrTexts: readonly PathOrText[] | undefined,
+  side: 'from' | 'to',
+  options: PlanChangeOptions,
   conversionMinor?: string,
 ): Promise<PlanSide | null> {
-  if (!pathsOrTexts) throw new UsageError(`${optionName} is missing`)
+  const pathsOrTexts = options[side]
+  if (!pathsOrTexts) throw new UsageError(`--${side} is missing`)
   const sources: NamedText[] = []
   for (const pathOrText of pathsOrTexts) sources.push(await readPathOrText(io, pathOrText))
 
-  const importResult = await importSources(io, sources, conversionMinor)
+  const importResult = await importSources(await addChartsOfSide(io, sources, side, options), conversionMinor)
   // A plan never uses an older chart for a missing package, as the usual remark says. `loadChange` has its
   // own.
   printRemarksAndGetRelease(
@@ -86,20 +88,34 @@ export async function readSide(
   return { ...importResult, file: getInstallerFileText(importResult, sources), sources }
 }
 
-async function importSources(
+/** One side is often a copy, such as the output of `git show`. It belongs to the wrapper of the other side. */
+async function addChartsOfSide(
   io: ReadingIo,
   sources: readonly NamedText[],
-  conversionMinor: string | undefined,
-) {
-  // A `Chart.yaml` beside a values file can name the version of vCluster. That version helps the importer to
-  // choose a minor.
-  const sourcesWithVersions = await addDependencyVersions(io, sources)
-  const result = await importFilesAsRelease(sourcesWithVersions, {})
+  side: 'from' | 'to',
+  options: PlanChangeOptions,
+): Promise<readonly FileWithChart[]> {
+  const otherPath = getInputName(options[side === 'from' ? 'to' : 'from']?.[0] ?? '')
+  const files = await addEnclosingCharts(io, sources, otherPath)
+  return files.map((file) => {
+    const folder = file.enclosingChart?.folder
+    if (folder === undefined || relative(folder, otherPath) !== 'values.yaml') return file
+    // Another version of values.yaml replaces it. On top of it, added or removed keys would not show.
+    const isVersionOfBase = side === 'from' || file.dependencyVersion === undefined
+    return isVersionOfBase ? omitBase(file) : file
+  })
+}
+
+async function importSources(sources: readonly FileWithChart[], conversionMinor: string | undefined) {
+  const result = await importFilesAsRelease(sources, {})
   const wasConvertedFromLegacyFormat = result.ok && result.convertedFromDistro !== null
   if (!wasConvertedFromLegacyFormat || conversionMinor === undefined) return result
   // The importer has converted legacy values to the minor of its own choice, so we import them again. This
   // time we dictate the minor, so the versions from `Chart.yaml` are left out.
-  return importFilesAsRelease(sources, { chart: conversionMinor })
+  return importFilesAsRelease(
+    sources.map((file) => ({ ...file, dependencyVersion: undefined })),
+    { chart: conversionMinor },
+  )
 }
 
 /**

@@ -57,7 +57,7 @@ export const startupValidationSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'The tag differs from the chart version.',
         steps: [
           {
-            text: 'Remove the image tag from controlPlane.statefulSet.image: the image then follows the chart.',
+            text: 'Remove the image tag from controlPlane.statefulSet.image: the image then follows the chart. For a chart from Git, correct the tag instead.',
             editsValuesFile: true,
           },
         ],

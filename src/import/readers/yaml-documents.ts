@@ -75,7 +75,7 @@ export const readFileWithoutKnownSettings: ImportReader = ({
   getDocuments,
   getParsedYaml,
 }) => {
-  if (!options.shouldReadLikeHelm) return null
+  if (!options.shouldReadLikeHelm && !options.enclosingChart) return null
   const parsedYaml = getParsedYaml()
   const { plainMaps, kubernetesObjects, firstSyntaxFailure } = parsedYaml
   // A values file has no syntax error and no Kubernetes object, and is not a Chart.yaml.
@@ -84,7 +84,7 @@ export const readFileWithoutKnownSettings: ImportReader = ({
   // A single unknown key is probably a typo. A file with several unknown keys probably belongs to another
   // tool, unless the user has named the chart.
   const hasSingleKey = Object.keys(plainMaps[0]?.object ?? {}).length === 1
-  const isChartNamed = options.chart !== undefined
+  const isChartNamed = options.chart !== undefined || options.enclosingChart !== undefined
   if (!hasSingleKey && !isChartNamed) return null
   // Merge all maps, as Helm does. The merge also needs the unparsed documents, to keep the user's text.
   return mergeMapsIntoRelease(text, { ...parsedYaml, documents: getDocuments() }, plainMaps)

@@ -130,7 +130,13 @@ const describeComputedName = (file: NamedFile): string =>
 
 const chartYamlPathPattern = /(?:^|\/)Chart\.yaml$/
 
-function describeUncertainNameInRepository({ name, getFile }: TracedClusterWithFiles): string | null {
+function describeUncertainNameInRepository({
+  name,
+  getFile,
+  isEnvironmentFile,
+}: TracedClusterWithFiles): string | null {
+  if (isEnvironmentFile)
+    return t`It is called after its file, which is read on top of the values.yaml of its chart.`
   const nameFilePath = name.location.file
   if (chartYamlPathPattern.test(nameFilePath))
     return t`It is called after its chart, because the name of the release is not known.`

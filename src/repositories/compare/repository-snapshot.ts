@@ -202,7 +202,8 @@ function getTracedFacts(
   const { name, namespace, installerObject, unreadableValues, route, gitOpsOwners = [] } = cluster
   const sourceFilePaths = new Set(listClusterFilePaths(cluster))
   return {
-    name: name.value,
+    // Only its path tells an environment from the others.
+    name: cluster.isEnvironmentFile ? toRelativePath(cluster.file) : name.value,
     namespace: namespace?.value ?? null,
     comparisonKey: getComparisonKey(cluster),
     route: route && { ...route, entryFile: toRelativePath(route.entryFile) },
@@ -277,7 +278,7 @@ async function findWrapperInputs(
   return { valuesByPath: inputs.valuesByPath, textsByFile, unreadableFiles }
 }
 
-/** A file such as `values-prod.yaml` is imported on its own, but belongs to the wrapper chart around it. */
+/** The values.yaml of a wrapper chart is imported on its own if its installer cannot be evaluated. */
 function traceWithEnclosingChart(
   { file, importedRelease }: ImportedCluster,
   repository: RepositoryWithFiles,

@@ -1,5 +1,4 @@
-import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
+import { hashBytes } from '../../core/text/go/encodings.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { FolderEntry } from '../trace/files/read-entries.ts'
@@ -50,5 +49,5 @@ export const readFingerprint = memoizePerObject(async (file: ChartFile['file']):
   if ('text' in file) return file.encoding === null ? null : file.text
   const reader = file.readerOrUnreadReason
   const content = typeof reader === 'string' ? reader : await reader(maxFileBytes)
-  return typeof content === 'string' ? null : bytesToHex(sha256(content))
+  return typeof content === 'string' ? null : hashBytes(content)
 })

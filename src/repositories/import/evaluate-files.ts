@@ -9,6 +9,7 @@ import { addClustersFromWizardDownloads } from './downloads.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import { addScriptAndModuleClusters } from '../trace/installers/installers.ts'
 import { isSkippedButPossiblyValid, describeUnreadReason } from '../trace/files/unread.ts'
+import { addWrapperEnvironments } from './wrapper-environments.ts'
 
 // Evaluates the files that the user has opened as one repository. The evaluation knows each file by its path
 // from the root of the repository, which can differ from the name under which it was opened.
@@ -43,8 +44,9 @@ export function evaluateFiles(files: readonly NamedFile[]): RepositoryWithFiles 
 
   const repositoryWithFluxAndArgo = evaluateRepository(textsByPath, unreadFilesByPath)
   const repositoryWithAllInstallers = addScriptAndModuleClusters(repositoryWithFluxAndArgo, textsByPath)
+  const repositoryWithDownloads = addClustersFromWizardDownloads(repositoryWithAllInstallers, textsByPath)
   return {
-    ...addClustersFromWizardDownloads(repositoryWithAllInstallers, textsByPath),
+    ...addWrapperEnvironments(repositoryWithDownloads, textsByPath),
     getFile: (filePath) => filesByPath.get(filePath) ?? { name: filePath, text: '', encoding: null },
     getPath: ({ name }) => toRepositoryPath(name),
   }

@@ -65,7 +65,8 @@ export async function importTracedCluster(
   const hasOriginalPaths = importedRelease.convertedFromDistro === null
   return {
     ...importedRelease,
-    title: name.value,
+    title: cluster.isEnvironmentFile ? cluster.file : name.value,
+    ...(cluster.isEnvironmentFile && { wrapperKey: cluster.wrapperChart?.key[0] }),
     ...(cluster.hasUnknownInputs && { hasUnknownInputs: true }),
     hasValuesFromSecret: cluster.hasValuesFromSecret === true,
     valuesFromSecrets: cluster.valuesFromSecrets,

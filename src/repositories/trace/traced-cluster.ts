@@ -108,6 +108,8 @@ export interface TracedCluster {
   readonly wrapperChart?:
     | { readonly key: Path; readonly valuesFile: string; readonly readOwnInputs: () => WrapperInputs }
     | undefined
+  /** Set if `file` is a further values file of the wrapper chart, which no installer names. */
+  readonly isEnvironmentFile?: true
   /**
    * True if a script or Helmfile passes more than values files to Helm. A Helm command that the wizard prints
    * would then not do the same.

@@ -183,6 +183,7 @@ export const ruleIds = [
   'image-repository-registry',
   'image-tag-chart-skew',
   'image-tag-flux-digest',
+  'image-tag-git-chart',
   'image-tag-moving',
   'image-tag-v',
   'inflight-high',

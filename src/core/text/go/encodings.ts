@@ -169,6 +169,8 @@ export function encodeBase64Bytes(bytes: Uint8Array): string {
 /** SHA-256 of the UTF-8 bytes of a string, in lowercase hexadecimal. Synchronous, unlike the browser's. */
 export const sha256 = (text: string): string => bytesToHex(hash(encodeUtf8(text)))
 
+export const hashBytes = (bytes: Uint8Array): string => bytesToHex(hash(bytes))
+
 /**
  * The encodings that take most of the time when a chart is rendered. A caller can pass faster ones, if its
  * runtime has them. Both encode a string's UTF-8 bytes.

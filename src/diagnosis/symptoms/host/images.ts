@@ -155,7 +155,7 @@ export const imageSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'The tag of the image begins with "v", or is not a published version.',
         steps: [
           {
-            text: 'Remove the image tag from the values: the chart then chooses the right one.',
+            text: 'Remove the image tag from the values: the chart then chooses the right one. For a chart from Git, correct the tag instead.',
             editsValuesFile: true,
           },
         ],

@@ -70,6 +70,7 @@ function createCluster(
     name: name ?? createPlaceholderName(unmergedInputs.rawReleaseName, startLocation),
     namespace: addLocation(release.namespace),
     ...toVersionOrRangeFields(addLocation(chart.version)),
+    ...(chart.gitChart && { gitChart: chart.gitChart }),
     values: traceValues(values, valuesFiles, parsedInstallation, getSpanStart(span)),
     commandValuesFiles: valuesFiles.map(({ filePath }) => filePath),
     installingBlock: getInstallingBlock(installation),

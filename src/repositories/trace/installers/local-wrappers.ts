@@ -11,6 +11,7 @@ import { listCandidatePaths, type PathOrigin } from './installer-paths.ts'
 // mention vCluster. Only the chart's dependencies show what it installs.
 
 interface LocalWrappers {
+  readonly folders: ReadonlySet<string>
   /** A quick test, which accepts too much. */
   readonly mayInstallVcluster: (filePath: string, text: string) => boolean
   readonly isWrapperChart: (writtenPath: string, origin: PathOrigin) => boolean
@@ -23,6 +24,7 @@ export const findLocalWrappers = memoizePerObject((texts: ReadonlyMap<string, st
     /helm|chart/i.test(text) &&
     (folders.has('') || `${filePath} ${text}`.split(/[^\w.-]+/).some((word) => names.has(word)))
   return {
+    folders,
     mayInstallVcluster: (filePath, text) =>
       mayConcernVcluster(text) || (folders.size > 0 && mayNameWrapper(filePath, text)),
     isWrapperChart: (writtenPath, origin) => {
