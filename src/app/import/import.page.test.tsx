@@ -208,3 +208,21 @@ telemetry: { enabled: false }
     cluster: { platform: 'eks', previous: { version: '0.36.0' } },
   })
 })
+
+test('a chart from Git opens on its release tag, and remembers its origin', async () => {
+  const page = await openReader()
+  await page.user.click(field())
+  await page.user.paste(`apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: team}
+spec:
+  destination: {namespace: team}
+  source: {repoURL: "https://github.com/loft-sh/vcluster", path: chart, targetRevision: v0.36.1}
+`)
+  await waitFor(() =>
+    expect(page.config().cluster.previous).toMatchObject({
+      version: '0.36.1',
+      installer: { gitChart: 'release' },
+    }),
+  )
+})

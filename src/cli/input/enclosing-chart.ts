@@ -3,7 +3,7 @@ import { decodeFile } from '../../core/index.ts'
 import type { ImportOptions } from '../../import/index.ts'
 import type { NamedText, ReadingIo } from '../command.ts'
 
-// Finds the wrapper chart around a values file that the user has named. The chart has the version of vCluster,
+// Finds the wrapper chart around a values file that the user has named. It has the version of vCluster,
 // the key of its values, and the values.yaml that Helm puts below any other file.
 
 export type FileWithChart = NamedText & Pick<ImportOptions, 'dependencyVersion' | 'enclosingChart'>

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { tryRun } from '../try-run.fixture.ts'
+import { computeEditedFiles } from '../../repositories/index.ts'
 
 const url = 'https://github.com/loft-sh/vcluster.git'
 const values = (tag: string): string => `{ controlPlane: { statefulSet: { image: { tag: "${tag}" } } } }`
@@ -59,6 +60,10 @@ test.each(Object.entries({ argo, flux }))('an upgrade with %s moves both tags', 
     'b/f.yaml': build('v0.36.1', '0.36.1'),
     'c/f.yaml': build('main', '0.36.1'),
   }
+  const oldFiles = [{ name: 'f.yaml', text: files['a/f.yaml'] }]
+  const newValues = { controlPlane: { statefulSet: { image: { tag: '0.36.1' } } } }
+  const edited = await computeEditedFiles(oldFiles, [{ label: 'shop', version: '0.36.1', values: newValues }])
+  expect(edited.files[0]?.text).toBe(files['b/f.yaml'])
   const plan = (...args: string[]) => tryRun(['plan', ...args], files)
   expect(await plan('--from', 'a', '--to', 'b')).toMatchObject({
     code: 0,

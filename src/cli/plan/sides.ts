@@ -88,7 +88,7 @@ export async function readSide(
   return { ...importResult, file: getInstallerFileText(importResult, sources), sources }
 }
 
-/** One side is often a copy, such as the output of `git show`. It belongs to the wrapper of the other side. */
+/** One side is often a copy, as from `git show`. It belongs to the wrapper of the other side. */
 async function addChartsOfSide(
   io: ReadingIo,
   sources: readonly NamedText[],

@@ -62,6 +62,7 @@ test("an installer's list of files wins", async () => {
     'up.sh': 'helm install shop ./shop -f shop/a.yaml -f shop/b.yaml\n',
     'shop/a.yaml': dns,
     'shop/b.yaml': etcd(members(3)),
+    'shop/unused.yaml': dns,
   }
   expect(
     (await plan(files, { ...files, 'shop/a.yaml': dns + etcd(members(1)).split('\n')[2] })).out,

@@ -162,7 +162,7 @@ export function readFluxChart<Field extends ScalarField>(
   }
 }
 
-/** Reads the tag that a GitRepository checks out. Flux prefers a commit, a name and a range, in this order. */
+/** Reads the tag of a GitRepository. Flux prefers a commit, a name and a range, in this order. */
 export function readFluxGitTag<Field extends ScalarField>(source: ObjectFieldReader<Field>): Field | null {
   const findRef = (key: string): Field | null => source.findScalarField('spec', 'ref', key)
   if (findRef('commit')) return null

@@ -181,3 +181,17 @@ test('a setting can be removed although its value is an unknown variable', async
   const { changedFiles } = await computeEditedFiles(files, [{ label: 'red', values: {} }])
   expect(changedFiles).toMatchObject([{ after: expect.not.stringContaining('LOG_FORMAT') }])
 })
+
+test('a change for one environment of a wrapper chart goes only to its own file', async () => {
+  const texts = {
+    'Chart.yaml': 'name: shop\ndependencies:\n  - name: vcluster\n    version: 0.35.3\n',
+    'values.yaml': 'vcluster:\n  logging:\n    encoding: console\n',
+    'values-red.yaml': 'team: red\n',
+    'values-blue.yaml': 'team: blue\n',
+  }
+  const listChanged = async (wanted: DesiredClusterState) =>
+    (await computeEditedFiles(filesOf(texts), [wanted])).changedFiles.map(({ name }) => name)
+  expect(await listChanged({ label: 'red', values: logs('json') })).toEqual(['values-red.yaml'])
+  expect(await listChanged({ label: 'shop', values: logs('json') })).toEqual([])
+  expect(await listChanged({ label: 'red', values: logs('console'), version: '0.36.1' })).toEqual([])
+})

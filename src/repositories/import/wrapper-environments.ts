@@ -1,5 +1,5 @@
 import { getFolderPath } from '../../core/text/basics.ts'
-import { isNamedLikeValuesFile } from '../trace/about-vcluster.ts'
+import { isNamedLikeValuesFile, hasVclusterWord } from '../trace/about-vcluster.ts'
 import { type EvaluatedRepository, toNormalizedPath, type TracedCluster } from '../trace/index.ts'
 import { findLocalWrappers } from '../trace/installers/local-wrappers.ts'
 import { memoize } from '../trace/memoize.ts'
@@ -13,6 +13,7 @@ interface Search {
   readonly evaluated: EvaluatedRepository
   readonly repository: Repository
   readonly wrapperFolders: ReadonlySet<string>
+  readonly installedFolders: ReadonlySet<string>
   readonly listBaseClusters: (folder: string) => readonly TracedCluster[]
 }
 
@@ -31,6 +32,7 @@ export function addWrapperEnvironments(
     evaluated,
     repository: openRepository(textsByPath),
     wrapperFolders,
+    installedFolders: new Set(evaluated.clusters.flatMap((cluster) => findInstalledFolder(cluster) ?? [])),
     listBaseClusters: memoize((folder) =>
       evaluated.listWrapperClusters(folder, createTracedMap({ file: folder, line: 1 })),
     ),
@@ -61,6 +63,15 @@ export function addWrapperEnvironments(
   }
 }
 
+function findInstalledFolder({
+  wrapperChart,
+  commandValuesFiles,
+  gitOpsValuesFiles,
+}: TracedCluster): string | null {
+  const namesFiles = Boolean((commandValuesFiles ?? gitOpsValuesFiles)?.length)
+  return wrapperChart && namesFiles ? getFolderPath(wrapperChart.valuesFile) : null
+}
+
 /** Returns null for any other file, and no cluster for an environment that turns the dependency off. */
 function traceEnvironment(file: string, search: Search): readonly TracedCluster[] | null {
   const { repository, evaluated } = search
@@ -69,6 +80,8 @@ function traceEnvironment(file: string, search: Search): readonly TracedCluster[
   const pathInChart = file.startsWith(`${folder}/`) ? file.slice(folder.length + 1) : file
   const values = chartOwnFilePattern.test(pathInChart) ? null : readValuesFile(file, repository)
   if (!values) return null
+  // If an installer chooses the files of this chart, another one counts only if it is clearly for vCluster.
+  if (search.installedFolders.has(folder) && ![...values.entries.keys()].some(hasVclusterWord)) return null
   const clusters = evaluated.listWrapperClusters(folder, values)
   const isEnvironment =
     [...clusters, ...search.listBaseClusters(folder)].some((cluster) => findSection(values, cluster)) ||

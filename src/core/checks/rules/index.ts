@@ -51,6 +51,7 @@ import { nodeRoomRules } from './host-cluster/node-room.ts'
 import { hostStorageRules } from './host-cluster/host-storage.ts'
 import { hostnameAndRegistryRules } from './access/hosts.ts'
 import { identityLabelRule } from './workloads/identity-label.ts'
+import { gitChartTagRule } from './pods/git-chart-tag.ts'
 import { imageRules } from './pods/images.ts'
 import { initChartRules } from './manifests/init-charts.ts'
 import { initManifestRules } from './manifests/init-manifests.ts'
@@ -211,6 +212,7 @@ export const rules: readonly Rule[] = [
   ...hostnameAndRegistryRules,
   identityLabelRule,
   ...imageRules,
+  gitChartTagRule,
   ...initChartRules,
   ...initManifestRules,
   ...initManifestDependencyRules,

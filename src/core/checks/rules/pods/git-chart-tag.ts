@@ -37,5 +37,5 @@ export const gitChartTagRule: Rule = {
     const message = t`In vCluster's Git repository, the chart has the version 0.0.1, which becomes the image tag. Set the tag.`
     return [{ paths: [controlPlaneTagPath], message, ...offerTagOfChart(context, fix.toConfirm) }]
   },
-  examples: { bad: [{ cluster: { gitChart: 'release' } }], good: [{}] },
+  examples: { bad: [{ cluster: { tool: 'argo-cd', gitChart: 'release' } }], good: [{}] },
 }

@@ -10,7 +10,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { mirrorRegistryExample } from './air-gap.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { controlPlaneTagPath, getGitChart, gitChartTagRule, offerTagOfChart } from './git-chart-tag.ts'
+import { controlPlaneTagPath, getGitChart, offerTagOfChart } from './git-chart-tag.ts'
 
 // These rules check the registries, repositories and tags of the images that the chart uses. Each image has
 // its own setting `registry`, but `defaultImageRegistry` replaces all of those if it is set.
@@ -109,7 +109,6 @@ export const imageRules: readonly Rule[] = [
       good: [{}, { chart: '0.36', cluster: { tracksDigest: true }, ...imageExample({ tag: '0.36.1' }) }],
     },
   },
-  gitChartTagRule,
   {
     id: 'image-tag-moving',
     severity: 'warning',
