@@ -1,4 +1,4 @@
-import type { Key, ReactElement, ReactNode } from 'react'
+import { Children, isValidElement, type Key, type ReactElement, type ReactNode } from 'react'
 import { Fragment, jsx as reactJsx, jsxs as reactJsxs } from 'react/jsx-runtime'
 
 // All our JSX is compiled to these functions, which make it safe for a browser to translate the page.
@@ -14,6 +14,16 @@ export const textTag = 'x-text' as 'span'
 
 /** Code, keys and names. */
 const untranslatedTags: ReadonlySet<unknown> = new Set(['bdi', 'code', 'kbd', 'pre', 'samp', 'textarea'])
+
+/** These allow no `x-text`, and SVG does not draw it. Give them text, and no component that returns text. */
+const plainTextTags: ReadonlySet<unknown> = new Set([
+  'option',
+  'text',
+  'textPath',
+  'textarea',
+  'title',
+  'tspan',
+])
 
 export { Fragment }
 
@@ -44,14 +54,27 @@ export function jsxs(type: React.ElementType, props: Props, key?: Key): ReactEle
 }
 
 function protectProps(type: React.ElementType, props: Props): Props {
-  const children = props['children'] as ReactNode
+  const ownChildren = props['children'] as ReactNode
+  const isPlain = plainTextTags.has(type)
+  const children = isPlain && ownChildren ? unwrapTexts(ownChildren) : ownChildren
   if (type === Fragment) return { ...props, children: wrapTexts(children) }
   if (typeof type !== 'string') return props
   const ownProps = untranslatedTags.has(type) ? { translate: 'no', ...props } : props
   if (!Array.isArray(children)) return ownProps
-  // Some elements, such as `option`, can contain only text.
   const isOnlyText = children.every((child) => isText(child) || isNothing(child))
-  return { ...ownProps, children: isOnlyText ? children.filter(isText).join('') : wrapTexts(children) }
+  if (isOnlyText) return { ...ownProps, children: children.filter(isText).join('') }
+  return { ...ownProps, children: isPlain ? children : wrapTexts(children) }
+}
+
+/** Flattens lists and fragments. A fragment has wrapped its texts before its parent is known. */
+function unwrapTexts(children: ReactNode): ReactNode[] {
+  return (
+    Children.map(children, (child) =>
+      isValidElement<React.PropsWithChildren>(child) && (child.type === Fragment || child.type === textTag)
+        ? unwrapTexts(child.props.children)
+        : child,
+    ) ?? []
+  )
 }
 
 /** Joins adjacent texts, which are one item in a flex box. Children keep their index, and so their state. */
