@@ -20,8 +20,10 @@ function collectFactsByMinor(): Readonly<Record<string, ChartMinorFacts>> {
 }
 
 /** Leaves out the minor versions whose releases are all held back. */
-function collectAdvisableFacts(): Readonly<Record<string, ChartMinorFacts>> {
-  return Object.fromEntries(Object.entries(collectFactsByMinor()).filter(([minor]) => findNewestPatch(minor)))
+export function collectAdvisableFacts(
+  factsByMinor = collectFactsByMinor(),
+): Readonly<Record<string, ChartMinorFacts>> {
+  return Object.fromEntries(Object.entries(factsByMinor).filter(([minor]) => findNewestPatch(minor)))
 }
 
 function findFacts(chartId: string, factsByMinor = collectFactsByMinor()): ChartMinorFacts | undefined {

@@ -56,6 +56,15 @@ test('a minor version that is held back is offered, but neither chosen nor advis
   expect(adviseVersion({ today: '2040-02-01' }).minor).toBe('0.98')
 })
 
+test('a built-in release that is held back gives way to an earlier patch release or minor version', () => {
+  const heldBack = { heldBack: true, replacesBuiltIn: true } as const
+  listReleases({ '0.38.0': heldBack, '0.37.7': heldBack, '0.37.6': {} })
+  expect(resolveVersion('0.37').id).toBe('0.37.6@1')
+  expect(listSelectableChartIds().join(' ')).toContain('0.38.0@1 0.37.7@1 0.37.6@1')
+  expect(chooseStartingChart('2027-01-01')).not.toMatch(/^0\.38/)
+  expect(adviseVersion({ today: '2027-01-01' }).minor).not.toBe('0.38')
+})
+
 test('a minor version whose releases are all held back gets the newest of them', () => {
   listReleases({ '0.99.0': { heldBack: true }, '0.99.1': { heldBack: true } })
   expect(resolveVersion('0.99').id).toBe('0.99.1@1')

@@ -40,7 +40,9 @@ export const listFinalReleases = (minor: string, listed = getListedCharts()): Li
  */
 export function findNewestPatch(minor: string, listed = getListedCharts()): string | undefined {
   const builtInVersion = findBuiltInVersion(minor)
-  const listedVersion = listFinalReleases(minor, listed).find(({ heldBack }) => !heldBack)?.version
+  const releases = listFinalReleases(minor, listed)
+  const listedVersion = releases.find(({ heldBack }) => !heldBack)?.version
+  if (releases.some(({ version, heldBack }) => heldBack && version === builtInVersion)) return listedVersion
   if (builtInVersion === undefined || listedVersion === undefined) return builtInVersion ?? listedVersion
   return isLaterPatchOfSameMinor(listedVersion, builtInVersion) ? listedVersion : builtInVersion
 }
