@@ -166,7 +166,9 @@ export interface PlanReportFindings {
  * this stricter key: if the change repeats an old mistake at a second setting, the user should hear of it.
  */
 function getSimilarityKeyWithPaths(finding: Finding): string {
-  return JSON.stringify([getSimilarityKey(finding), finding.paths])
+  // All gaps in a role have one path, and an old, harmless gap must not hide one that stops the sync.
+  const gap = finding.rule.startsWith('permissions-') ? finding.message : ''
+  return JSON.stringify([getSimilarityKey(finding), finding.paths, gap])
 }
 
 /**

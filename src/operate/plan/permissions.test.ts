@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../../core/text/json.ts'
 import { commandsIn } from '../runbook/stores/stand-ins.fixture.ts'
+import { collectAddedFindings } from './findings.ts'
 import { buildPermissionSteps } from './permissions.ts'
 import { inputBetween, upgradeIn } from './plan-between.fixture.ts'
 
@@ -73,3 +74,43 @@ test.each([
     })),
   )
 })
+
+const on = { enabled: true }
+const ingresses = { toHost: { ingresses: on } }
+const listIngresses = rule('networking.k8s.io', 'ingresses', 'list')
+
+test.each<{ gap: string; sync: JsonObject; added?: JsonObject; blocked?: string }>([
+  { gap: 'a synced kind', sync: ingresses, blocked: 'ingresses' },
+  { gap: 'all verbs but list', sync: ingresses, added: listIngresses },
+  {
+    gap: 'all names but one',
+    sync: ingresses,
+    added: { ...listIngresses, resourceNames: ['a'] },
+    blocked: 'ingresses',
+  },
+  { gap: 'a kind from the host', sync: { fromHost: { ingressClasses: on } }, blocked: 'ingressclasses' },
+  {
+    gap: 'a kind that snapshots use too',
+    sync: { toHost: { persistentVolumes: on } },
+    blocked: 'persistentvolumes',
+  },
+  {
+    gap: 'a custom resource',
+    sync: { toHost: { customResources: { 'tills.example.com/v1': on } } },
+    blocked: 'tills',
+  },
+  { gap: 'the pods of other namespaces', sync: { fromHost: { nodes: on } } },
+])(
+  'roles with a harmless gap that now lack $gap stop the sync of $blocked',
+  async ({ sync, added, blocked }) => {
+    const rbac = {
+      role: {
+        overwriteRules: [rule('', '*', '*'), rule('discovery.k8s.io', '*', '*'), ...(added ? [added] : [])],
+      },
+      clusterRole: { overwriteRules: [rule('', 'nodes', '*')] },
+    }
+    const input = await inputBetween(['0.34', { rbac }], ['0.34', { rbac, sync }])
+    const { warnings } = collectAddedFindings(input, input.newRelease)
+    expect(/ list ([^.]*)\. Unless/.exec(JSON.stringify(warnings))?.[1]).toBe(blocked)
+  },
+)

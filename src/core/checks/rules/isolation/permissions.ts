@@ -4,7 +4,7 @@ import { formatPath, splitDottedPath, read, unsetAtPath } from '../../../text/va
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { buildAddHostManifestEdit, editValue, fix, buildManifestReplacementEdit } from '../../engine/fixes.ts'
-import { findMissingRbacRules } from './missing-permissions.ts'
+import { findBlockedSync, findMissingRbacRules } from './missing-permissions.ts'
 import { readRbacRuleList } from '../../../cluster/needs/rbac-grants.ts'
 import {
   listMissingExportRoles,
@@ -136,14 +136,17 @@ function checkDisabledRole(context: RuleContext, role: ChartRole): readonly RawF
   const featurePaths =
     role.kind === 'ClusterRole' ? findFeaturesLackingAccess(context, role, missingRbacRules.length) : []
   const resources = formatResourceNames(missingRbacRules)
-  const message =
+  const lack =
     featurePaths.length > 0
       ? t`Without the ${role.kind}, the control plane has no access to ${resources} for ${featurePaths.map(formatPath).join(', ')}.`
       : t`Without the ${role.kind}, the control plane has no access to ${resources}.`
   const enabledPath = [...role.path, 'enabled']
   const paths = [enabledPath, ...featurePaths]
   const enableFix = fix.toConfirm(t`Create the ${role.kind}`, editValue.unset(enabledPath))
-  if (isProbablyCreatedElsewhere(context, role)) return [{ paths, severity: 'info', message, fix: enableFix }]
+  if (isProbablyCreatedElsewhere(context, role))
+    return [{ paths, severity: 'info', message: lack, fix: enableFix }]
+  const stopsSync = missingRbacRules.some((rbacRule) => findBlockedSync(context.values, role.path, rbacRule))
+  const message = stopsSync ? `${lack} ${describeStoppedSync()}` : lack
   return [{ paths, message, fix: enableFix }]
 }
 
@@ -151,10 +154,13 @@ function isRoleDisabled({ values }: RuleContext, role: ChartRole): boolean {
   return read.switchAsString(values, [...role.path, 'enabled']) === 'false'
 }
 
-function isProbablyCreatedElsewhere({ values }: RuleContext, role: ChartRole): boolean {
+function isProbablyCreatedElsewhere(context: RuleContext, role: ChartRole): boolean {
   // Every control plane needs the Role, so a user who disables it must be creating it elsewhere.
-  if (role.kind === 'Role') return true
-  // People who name a service account usually bind it themselves.
+  return role.kind === 'Role' || hasOwnAccount(context)
+}
+
+/** People who name a service account usually bind it themselves. */
+function hasOwnAccount({ values }: RuleContext): boolean {
   return read.string(values, serviceAccountNamePath) !== ''
 }
 
@@ -183,15 +189,34 @@ function checkOverwrittenRole(context: RuleContext, role: ChartRole): readonly R
   if (userRbacRules.length === 0 || isRoleDisabled(context, role)) return []
   const missingRbacRules = findMissingRbacRules(context, role.path, context.overrides)
   if (missingRbacRules.length === 0) return []
-  const addRulesEdit = editValue.set(overwritePath, [...userRbacRules, ...missingRbacRules])
+  const finding = {
+    paths: [overwritePath],
+    fix: fix.toConfirm(
+      t`Add the missing rules`,
+      editValue.set(overwritePath, [...userRbacRules, ...missingRbacRules]),
+    ),
+  }
+  const findDirection = (rbacRule: JsonObject) => findBlockedSync(context.values, role.path, rbacRule)
+  const blockingRules = missingRbacRules.filter(findDirection)
+  if (blockingRules.length === 0) {
+    const message = t`${formatPath(overwritePath)} does not grant all permissions of the control plane for ${formatResourceNames(missingRbacRules)}.`
+    return [{ ...finding, message }]
+  }
+  const lack = t`${formatPath(overwritePath)} does not let the control plane list ${formatResourceNames(blockingRules)}.`
+  const startsNoSyncer = blockingRules.map(findDirection).includes('toHost') && !hasOwnAccount(context)
+  // This is no error, because a binding outside the values may grant the permissions.
   return [
     {
-      paths: [overwritePath],
-      message: t`${formatPath(overwritePath)} does not grant all permissions of the control plane for ${formatResourceNames(missingRbacRules)}.`,
-      fix: fix.toConfirm(t`Add the missing rules`, addRulesEdit),
+      ...finding,
+      title: t`Syncing stops without these permissions`,
+      message: `${lack} ${describeStoppedSync()}`,
+      ...(startsNoSyncer && { stops: 'workloads' as const }),
     },
   ]
 }
+
+const describeStoppedSync = (): string =>
+  t`Unless another role grants this, syncing stops: the control plane hangs or keeps restarting.`
 
 function formatResourceNames(rbacRules: readonly JsonObject[]): string {
   const names = [...new Set(rbacRules.flatMap((rbacRule) => readRbacRuleList(rbacRule, 'resources')))]
