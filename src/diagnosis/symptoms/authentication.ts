@@ -56,7 +56,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
           'Never delete the Secret $VC-certs: it also holds the certificate authority, without which every kubeconfig and every pod loses access.',
         steps: [
           {
-            text: 'On 0.26, upgrade to 0.27 first. A restart renews certificates only from 0.31.3, 0.32.2 and 0.33.0 on.',
+            text: 'On 0.26, upgrade to 0.27 first. A restart renews certificates only from 0.31.3, 0.32.2 and 0.33.0 on. k3s renews its own at a restart in any version, but not those of etcd.',
           },
           {
             text: 'Renew the certificates. The control plane and etcd restart: without persistent storage, this deletes all workloads and their volume claims.',

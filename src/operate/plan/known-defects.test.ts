@@ -21,3 +21,8 @@ test.each([
   const words = wordsIn(buildKnownDefectWarnings({ ...input, runningRelease: at(from), newRelease: at(to) }))
   expect(words.match(/IP family|Service range|ready|certificates/g) ?? []).toEqual(defects)
 })
+
+test('k3s with SQLite is not warned of certificates that it does not use', async () => {
+  const k3s = { controlPlane: { distro: { k3s: { enabled: true } } } }
+  expect(buildKnownDefectWarnings(await inputBetween(['0.25', k3s], ['0.26', k3s]))).toEqual([])
+})

@@ -1,6 +1,9 @@
 import { t } from '../../i18n/index.ts'
 import { type DefectId, defects, listNewerFixedVersions, hasDefect } from '../../core/chart/facts/defects.ts'
 import { appendFixedInVersions } from '../../core/checks/engine/wording.ts'
+import { getReleaseDistro } from '../../core/cluster/changes/effects/distro-effects.ts'
+import type { RenderedRelease } from '../../core/cluster/changes/rendered-release.ts'
+import { usesVclusterCertificates } from '../../core/cluster/topology/certificates.ts'
 import { parseMinorNumber } from '../../core/text/formats/minor.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import type { PlanInput } from './input.ts'
@@ -24,13 +27,21 @@ export function buildKnownDefectWarnings({ runningRelease, newRelease }: PlanInp
   const warnings: RunbookBlock[] = []
   for (const { id, description } of listDescribedDefects()) {
     const [fixedVersion] = listNewerFixedVersions(newVersion, defects[id])
-    if (fixedVersion === undefined || !hasDefect(newVersion, id)) continue
+    if (fixedVersion === undefined || !isAffected(newRelease, id)) continue
     const isFixedByPatchRelease = parseMinorNumber(fixedVersion) === parseMinorNumber(newVersion)
-    if (hasDefect(runningVersion, id) && !isFixedByPatchRelease) continue
+    if (isAffected(runningRelease, id) && !isFixedByPatchRelease) continue
     const text = t`vCluster ${newVersion} has a known defect. ${description}`
     warnings.push(runbookBlock.warning(appendFixedInVersions(text, fixedVersion)))
   }
   return warnings
+}
+
+function isAffected(release: RenderedRelease, id: DefectId): boolean {
+  if (!hasDefect(release.catalog.chartVersion, id)) return false
+  return (
+    id !== 'certificates-not-renewed' ||
+    usesVclusterCertificates(getReleaseDistro(release), release.topology.store)
+  )
 }
 
 function listDescribedDefects(): readonly DescribedDefect[] {

@@ -1,5 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { hasDefect } from '../../core/chart/facts/defects.ts'
+import { usesVclusterCertificates } from '../../core/cluster/topology/certificates.ts'
 import { findVolumeStorage } from '../../core/cluster/topology/workloads.ts'
 import { buildShellCommand, type PrintedCommand } from '../../core/text/shell/command.ts'
 import type { RunbookContext } from './runbook-context.ts'
@@ -18,7 +19,7 @@ const liveRenewalPatchByMinor: Readonly<Record<number, number>> = { 31: 3, 32: 2
 
 export function buildCertificatesSection(context: RunbookContext): RunbookSection {
   const blocks = [runbookBlock.text(describeValidity(context))]
-  if (context.minor >= firstMinorWithCertsCommand) {
+  if (canUseCertsCommand(context)) {
     blocks.push(
       runbookBlock.command(
         buildCertsCommand(context, 'check'),
@@ -51,7 +52,7 @@ function buildManualRenewalBlock(context: RunbookContext): RunbookBlock {
       t`The data is in an emptyDir: a restart or a rotation of the certificates deletes all workloads and their volume claims.`,
     )
   }
-  if (context.minor >= firstMinorWithCertsCommand) {
+  if (canUseCertsCommand(context)) {
     return runbookBlock.titledCommand(
       t`Renew the certificates`,
       buildCertsCommand(context, 'rotate'),
@@ -66,6 +67,10 @@ function buildManualRenewalBlock(context: RunbookContext): RunbookBlock {
     )
   }
   return runbookBlock.warning(t`Upgrade first: rotating certificates needs vCluster 0.27 or later.`)
+}
+
+function canUseCertsCommand({ minor, distro, topology }: RunbookContext): boolean {
+  return minor >= firstMinorWithCertsCommand && usesVclusterCertificates(distro, topology.store)
 }
 
 function buildCertsCommand({ config }: RunbookContext, verb: string): PrintedCommand {
@@ -85,7 +90,9 @@ function isValidForTenYears({ minor, distro }: RunbookContext): boolean {
   return minor < firstMinorWithOneYearValidity && distro === 'k8s'
 }
 
-function hasLiveRenewal({ minor, catalog }: RunbookContext): boolean {
+function hasLiveRenewal({ minor, catalog, distro }: RunbookContext): boolean {
+  // The control plane does not watch the certificates of k3s.
+  if (distro === 'k3s') return false
   if (minor >= firstMinorWithLiveRenewal) return true
   const firstPatch = liveRenewalPatchByMinor[minor]
   if (firstPatch === undefined) return false
@@ -95,6 +102,7 @@ function hasLiveRenewal({ minor, catalog }: RunbookContext): boolean {
   return patch >= firstPatch
 }
 
-function isRenewedAtStart({ catalog }: RunbookContext): boolean {
+function isRenewedAtStart({ catalog, distro, topology }: RunbookContext): boolean {
+  if (!usesVclusterCertificates(distro, topology.store)) return true
   return !hasDefect(catalog.chartVersion, 'certificates-not-renewed')
 }

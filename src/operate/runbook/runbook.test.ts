@@ -168,6 +168,12 @@ test('certificate commands depend on the version', async () => {
   expect(JSON.stringify(await blocksOf('certificates', '0.30'))).toContain('does not renew')
 })
 
+test.each(['0.26', '0.29', '0.32'])('k3s on %s renews its certificates with a restart', async (chart) => {
+  const blocks = await blocksOf('certificates', chart, { overrides: of('k3s') })
+  expect(JSON.stringify(blocks)).toContain('only when its pod starts')
+  expect(commandsIn(blocks)).toEqual([expect.stringContaining('rollout restart')])
+})
+
 test.each(['SQLite in an emptyDir', 'deployed etcd without claims'])(
   '%s gets no rotation, which would delete its data',
   async (name) => {

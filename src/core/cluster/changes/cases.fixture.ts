@@ -733,6 +733,7 @@ export const cases: readonly Case[] = [
     effects: [
       'W distro-converted snapshot upgrade',
       'W dns-restarts',
+      'W kubeconfigs-invalid',
       'W tenant-pods-recreated',
       'I kubernetes-minor',
       'I rolling',

@@ -284,6 +284,10 @@ const kindsByGroup = {
       () => t`k3s is converted to k8s, which is supported only before 0.33.`,
       'convert-before-033',
     ),
+    'kubeconfigs-invalid': warning(
+      () =>
+        t`Saved kubeconfigs and service account tokens stop working, because no data volume keeps the certificates of k3s. Replace them after the conversion.`,
+    ),
     'store-copied': warning(
       () => t`Embedded etcd copies the data, which takes 1 to 5 minutes.`,
       'snapshot-etcd',

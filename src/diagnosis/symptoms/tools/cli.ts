@@ -28,7 +28,7 @@ export const cliSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'The log names expired certificates.',
         steps: [
           {
-            text: 'Upgrade to 0.27 or later, which can check and renew them. A restart does not renew them.',
+            text: 'Upgrade to 0.27 or later, which can check and renew them. A restart renews only those of k3s.',
           },
         ],
       },

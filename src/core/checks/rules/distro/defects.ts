@@ -5,6 +5,8 @@ import {
   listNewerFixedVersions,
   hasDefect,
 } from '../../../chart/facts/defects.ts'
+import { usesVclusterCertificates } from '../../../cluster/topology/certificates.ts'
+import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import { splitDottedPath } from '../../../text/values/tree.ts'
 import type { RuleContext, RawFinding, Rule } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
@@ -54,6 +56,9 @@ export const versionDefectRule: Rule = {
   },
 }
 
+const k3s = { distro: { k3s: { enabled: true } } }
+const k3sOnEtcd = { ...k3s, backingStore: { etcd: { deploy: { enabled: true } } } }
+
 const renewalDefect = defects['certificates-not-renewed']
 
 /**
@@ -68,7 +73,8 @@ export const certificatesNotRenewedRule: Rule = {
   title: 'Certificates expire after a year',
   why: 'Certificates created by 0.26 or later are valid for one year. When they expire, the API stops.',
   docs: [`loft-sh/vcluster ${renewalDefect.source}`],
-  check({ catalog: { chartVersion } }) {
+  check({ catalog: { chartVersion }, values, chartMinor, topology }) {
+    if (!usesVclusterCertificates(resolveDistro(values, chartMinor), topology.store)) return []
     if (!hasDefect(chartVersion, 'certificates-not-renewed')) return []
     const message = appendFixedInVersions(
       t`This release does not renew its certificates, even at a restart. Upgrade, or run vcluster certs rotate (from 0.27 on) before they expire.`,
@@ -76,7 +82,10 @@ export const certificatesNotRenewedRule: Rule = {
     )
     return [{ paths: [], configField: 'chart', message }]
   },
-  examples: { bad: [{ chart: '0.26' }, { chart: '0.30' }], good: [{ chart: '0.31' }] },
+  examples: {
+    bad: [{ chart: '0.26' }, { chart: '0.30' }, { chart: '0.29', overrides: { controlPlane: k3sOnEtcd } }],
+    good: [{ chart: '0.31' }, { chart: '0.29', overrides: { controlPlane: k3s } }],
+  },
 }
 
 function buildDefectFinding(context: RuleContext, defect: TriggeredDefect): RawFinding {

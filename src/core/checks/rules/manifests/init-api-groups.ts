@@ -1,3 +1,4 @@
+import { type Distro, resolveDistro } from '../../../cluster/topology/distro.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { parseCustomResourceGroup } from '../../startup-validation/index.ts'
@@ -65,17 +66,32 @@ const featuresByGroup: Readonly<Record<string, readonly string[]>> = {
 const apiGroupPattern = /^(?<group>[a-z0-9.-]+)\//
 
 /**
- * Finds the first custom resource whose API group neither vCluster nor the manifests define. All kinds of a
- * defined group count as defined.
+ * Finds the first custom resource whose API group is not defined by vCluster, its distribution or the
+ * manifests. All kinds of a defined group count as defined.
  */
-export function findInitObjectWithUndefinedKind(values: JsonObject): InitObject | undefined {
+export function findInitObjectWithUndefinedKind(
+  values: JsonObject,
+  chartMinor: number,
+): InitObject | undefined {
   const definedGroups = new Set([
     ...listGroupsDefinedByVcluster(values),
     ...listGroupsDefinedByManifests(values),
   ])
-  return listInitObjects(values).find(
+  const objects = listInitObjects(values).filter(
     (object) => !isInKubernetesApiGroup(object) && !definedGroups.has(readInitObjectApiGroup(object)),
   )
+  // The kinds of another distribution come last, because their finding may be milder.
+  return (
+    objects.find((object) => findDefiningDistro(object) === null) ??
+    objects.find((object) => findDefiningDistro(object) !== resolveDistro(values, chartMinor))
+  )
+}
+
+export function findDefiningDistro(object: InitObject): Distro | null {
+  const group = readInitObjectApiGroup(object)
+  // The other groups of cattle.io come with Rancher and its add-ons.
+  if (group === 'helm.cattle.io' || group === 'k3s.cattle.io') return 'k3s'
+  return group.endsWith('.k0sproject.io') ? 'k0s' : null
 }
 
 /** Finds the first custom resource whose API group is defined in the same manifests. */

@@ -22,6 +22,7 @@ const object = (apiVersion: string, kind: string, rest = ''): string =>
   `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: a\n${rest}`
 const secret = object('v1', 'Secret', '  namespace: shop\n')
 const issuer = object('cert-manager.io/v1', 'ClusterIssuer')
+const helmChart = object('helm.cattle.io/v1', 'HelmChart')
 const number = object('v1', 'ConfigMap', 'data:\n  a: 5\n')
 const helm = [{ chart: { name: 'shop', repo: 'https://charts.example.com' } }]
 
@@ -40,6 +41,12 @@ test.each([
     'warning manifest-kind-undefined',
     'inserted text may define it',
     { manifests: `\${CRDS}\n---\n${issuer}` },
+  ],
+  ['warning manifest-kind-undefined', 'k3s may have left the definition', { manifests: helmChart }],
+  [
+    'error manifest-kind-undefined',
+    'a kind of k3s hides no other',
+    { manifests: `${helmChart}---\n${issuer}` },
   ],
   ['error manifest-rejected', 'a value has the wrong type', { manifests: number }],
   [

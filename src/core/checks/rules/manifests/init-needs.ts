@@ -5,6 +5,7 @@ import type { JsonObject } from '../../../text/json.ts'
 import { isPathPrefix, splitDottedPath, read } from '../../../text/values/tree.ts'
 import {
   findCustomResourceDefinedInManifests,
+  findDefiningDistro,
   findInitObjectWithUndefinedKind,
   isInKubernetesApiGroup,
   readInitObjectApiGroup,
@@ -72,9 +73,6 @@ const namespacedKinds = new Set([
   'StatefulSet',
 ])
 
-/** Matches the API groups that the distributions k3s and k0s define, such as `helm.cattle.io`. */
-const distroGroupPattern = /\.(?:cattle|k0sproject)\.io$/
-
 const startupSource = 'loft-sh/vcluster pkg/controllers/deploy/start.go@v0.36.1'
 
 const exampleIssuer = buildMinimalManifest('cert-manager.io/v1', 'ClusterIssuer')
@@ -89,11 +87,12 @@ export const initManifestDependencyRules: readonly Rule[] = [
     title: 'Manifests are applied before the charts',
     why: 'A kind that a chart defines is still unknown in a new virtual cluster. The manifests fail and the charts are never installed; from 0.22, the control plane exits.',
     docs: [startupSource, 'loft-sh/vcluster issue 834'],
-    check({ values }) {
+    check({ values, chartMinor }) {
       // Without charts, the rule `manifest-kind-undefined` reports the object instead.
       if (!hasInitCharts(values)) return []
-      const object = findInitObjectWithUndefinedKind(values)
+      const object = findInitObjectWithUndefinedKind(values, chartMinor)
       if (!object) return []
+      if (findDefiningDistro(object) === 'k3s') return [reportK3sObject(object)]
       const message = t`A new virtual cluster will fail at startup, because the kind ${toShortText(object.kind)} at line ${object.line} of this text does not exist yet. Move the object to a chart at the end of the list.`
       return [{ paths: [object.path], message }]
     },
@@ -128,13 +127,13 @@ export const initManifestDependencyRules: readonly Rule[] = [
     title: 'A manifest has no CustomResourceDefinition',
     why: 'A virtual cluster does not have the custom resources of its host cluster. On an unknown kind, the control plane exits; before 0.22, it retries forever.',
     docs: [startupSource],
-    check({ values }) {
+    check({ values, chartMinor }) {
       // With charts, the rule `manifests-before-charts` reports the object instead.
       if (hasInitCharts(values)) return []
-      const object = findInitObjectWithUndefinedKind(values)
+      const object = findInitObjectWithUndefinedKind(values, chartMinor)
       if (!object) return []
+      if (findDefiningDistro(object) === 'k3s') return [reportK3sObject(object)]
       const group = readInitObjectApiGroup(object)
-      if (distroGroupPattern.test(group)) return []
       const message = t`A new virtual cluster will fail at startup unless something defines ${toShortText(object.kind)} of ${toShortText(group)} (line ${object.line} of this text). Add its definition, or apply the object later.`
       return [{ paths: [object.path], message }]
     },
@@ -143,6 +142,13 @@ export const initManifestDependencyRules: readonly Rule[] = [
       good: [
         buildExampleFromDocuments(exampleIssuerDefinition, exampleIssuer),
         buildExampleFromDocuments(buildNamespaceManifest('shop')),
+        {
+          chart: '0.32',
+          ...buildInitManifestExample(
+            { manifests: buildMinimalManifest('helm.cattle.io/v1', 'HelmChart') },
+            { controlPlane: { distro: { k3s: { enabled: true } } } },
+          ),
+        },
       ],
     },
   },
@@ -207,6 +213,12 @@ export const initManifestDependencyRules: readonly Rule[] = [
     },
   },
 ]
+
+/** Only a warning, because a virtual cluster that was converted from k3s still has the definitions. */
+function reportK3sObject({ path, kind, line }: InitObject): RawFinding {
+  const message = t`${toShortText(kind)} (line ${line} of this text) needs k3s: a new virtual cluster will fail at startup, and one converted from k3s ignores it. Install charts with experimental.deploy.vcluster.helm.`
+  return { paths: [path], severity: 'warning', message }
+}
 
 function checkMissingNamespaces(context: RuleContext): readonly RawFinding[] {
   const objects = findObjectsLackingNamespace(context.values).whoseNamespaceNeverComes

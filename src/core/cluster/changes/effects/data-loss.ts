@@ -73,7 +73,7 @@ function isClaimDeleted(name: string, oldRelease: RenderedRelease, newRelease: R
 }
 
 /** Two hostPath volumes count as the same if they name the same directory, even on different nodes. */
-function isSameVolume(oldLocation: DataLocation, newLocation: DataLocation): boolean {
+export function isSameVolume(oldLocation: DataLocation, newLocation: DataLocation): boolean {
   if (oldLocation.kind === 'hostPath' && newLocation.kind === 'hostPath')
     return oldLocation.path === newLocation.path
   return isSameJson(oldLocation, newLocation)

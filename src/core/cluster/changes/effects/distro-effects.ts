@@ -1,8 +1,9 @@
-import { isStoreInsideControlPlane } from '../../topology/data-location.ts'
+import { findDataLocation, isStoreInsideControlPlane } from '../../topology/data-location.ts'
 import { listEnabledDistros, resolveDistro } from '../../topology/distro.ts'
 import { splitDottedPath } from '../../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
-import { getChartMinorNumber, type RenderedRelease } from '../rendered-release.ts'
+import { findReleaseObjects, getChartMinorNumber, type RenderedRelease } from '../rendered-release.ts'
+import { isSameVolume } from './data-loss.ts'
 import { getReleaseStore } from './stores.ts'
 
 // Lists what happens to a running virtual cluster if a change selects another Kubernetes distribution, such
@@ -36,11 +37,19 @@ export function listDistroChangeEffects(
   const canConvert = oldDistro === 'k3s' && newMinor >= firstMinorConvertingK3s
   if (!canConvert) return [createEffect(hasDistroCheck ? 'distro-refused' : 'distro-unchecked', paths)]
 
-  const conversionEffect = createEffect(hasDistroCheck ? 'distro-converted' : 'distro-converted-late', paths)
+  const effects = [createEffect(hasDistroCheck ? 'distro-converted' : 'distro-converted-late', paths)]
   // If the store is outside the control-plane pod, the conversion must recreate all pods of the tenants.
   const isStoreInControlPlanePod = isStoreInsideControlPlane(getReleaseStore(newRelease))
-  if (isStoreInControlPlanePod) return [conversionEffect]
-  return [conversionEffect, createEffect('tenant-pods-recreated', paths)]
+  if (!isStoreInControlPlanePod) effects.push(createEffect('tenant-pods-recreated', paths))
+  // The conversion copies the certificate authorities and the key for tokens from /data/server/tls.
+  if (!keepsDataVolume(runningRelease, newRelease)) effects.push(createEffect('kubeconfigs-invalid', paths))
+  return effects
+}
+
+function keepsDataVolume(runningRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
+  const oldLocation = findDataLocation(findReleaseObjects(runningRelease).controlPlane)
+  const newLocation = findDataLocation(findReleaseObjects(newRelease).controlPlane)
+  return oldLocation.kind !== 'emptyDir' && isSameVolume(oldLocation, newLocation)
 }
 
 export function getReleaseDistro(release: RenderedRelease): ReturnType<typeof resolveDistro> {
