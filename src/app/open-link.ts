@@ -1,11 +1,14 @@
 import {
+  chartMinorsNewestFirst,
   formatChartVersion,
   decodeLink,
   defaultConfig,
   isChartPackageId,
   recordOmittedContent,
+  toMinor,
   type Config,
 } from '../core/index.ts'
+import { t } from '../i18n/index.ts'
 import { withDetectedPreset } from '../wizard/steps/start/detect-preset.ts'
 import { loadBuiltInOrPackagedChart } from './base/loading/chart-version.ts'
 import { isSameConfig } from './base/text/describe-config.ts'
@@ -52,11 +55,12 @@ export async function openLink(fragment: string): Promise<void> {
     return
   }
   const { senderNote = '', omittedContent } = link
-  const configWithPreset = await resolveSavedCharts(withDetectedPreset(link.config), { isLink: true })
+  const replaced = await replaceMissingPatches(link.config)
+  const configWithPreset = await resolveSavedCharts(withDetectedPreset(replaced.config), { isLink: true })
   // A link that was copied from the address bar may omit a part of the configuration.
   const { config, notice } = await ensureChartAvailable(
     omittedContent ? recordOmittedContent(configWithPreset, omittedContent) : configWithPreset,
-    link.warnings,
+    [...replaced.warnings, ...link.warnings],
   )
 
   const { undoStack } = getWizardState()
@@ -81,6 +85,32 @@ export async function openLink(fragment: string): Promise<void> {
 /** Removes the fragment from the URL, which leads to the first step. */
 function clearLinkFromAddress(): void {
   replaceUrlFragment('', { view: '', tab: 'values' })
+}
+
+/**
+ * A site that lists a patch release writes its package ID into ordinary links. On a site without it,
+ * the chart of the same minor version takes its place.
+ */
+async function replaceMissingPatches(config: Config): Promise<{ config: Config; warnings: string[] }> {
+  let { chart, cluster } = config
+  const { previous } = cluster
+  const warnings: string[] = []
+  for (const id of new Set([chart, previous?.chart ?? chart])) {
+    const minor = toMinor(id)
+    const version = formatChartVersion(id)
+    // The ID of a fork also starts with a built-in minor version.
+    const isPatch = id.startsWith(`${version}@`) && chartMinorsNewestFirst.includes(minor)
+    if (!isPatch || (await loadBuiltInOrPackagedChart(id))) continue
+    if (id === chart) chart = minor
+    // With `isPatched`, the running release would be downgraded to the built-in one.
+    if (id === previous?.chart)
+      cluster = { ...cluster, previous: { ...previous, chart: minor, version, isPatched: false } }
+    warnings.push(
+      t`The link uses a package of chart ${version} that is not available here. It was opened with this site’s chart for ${minor}, whose patch release and manifests may differ.`,
+    )
+  }
+  if (chart !== config.chart) warnings.push(t`To use the package instead, drop its .tgz file here.`)
+  return { config: { ...config, chart, cluster }, warnings }
 }
 
 /**

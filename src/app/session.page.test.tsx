@@ -257,3 +257,14 @@ test.each([
   await screen.findByText(message)
   expect(page.values()).toContain('replicas: 2')
 })
+
+test('a link from a site with more patch releases keeps its minor version, and the running version', async () => {
+  const chart = '0.36.9@0123456789abcdef'
+  const cluster = { ...defaultConfig.cluster, previous: { chart, values: {} } }
+  const { config } = await visitPage(encodeLink({ ...defaultConfig, chart, cluster }, defaultConfig).fragment)
+  await screen.findByText(/package of chart 0\.36\.9 that is not available here/)
+  expect(config()).toMatchObject({
+    chart: '0.36',
+    cluster: { previous: { chart: '0.36', version: '0.36.9' } },
+  })
+})
