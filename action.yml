@@ -19,10 +19,10 @@ inputs:
     description: 'Least severe finding that makes the check fail: error, warning, info or never (from vcluster-wizard.yaml, else error)'
     default: ''
   comment:
-    description: 'Whether to plan the change of a pull request, and comment with it. Needs the permission "pull-requests: write" and a checkout with "fetch-depth: 2"'
+    description: 'Whether to plan the change of a pull request, and comment with it. Needs the permission "pull-requests: write" and a checkout with "fetch-depth: 2" and no "ref"'
     default: 'true'
   accept-label:
-    description: 'Label that accepts a harmful or unknown effect, only in the run that adding it starts. Needs the event type "labeled"'
+    description: 'Label that accepts the harmful or unknown effect that the comment shows, only in the run that adding it starts. Needs the event type "labeled"'
     default: ''
 
 runs:
@@ -36,22 +36,27 @@ runs:
         CHART: ${{ inputs.chart }}
         CHARTS: ${{ inputs.charts }}
         FAIL_ON: ${{ inputs.fail-on }}
+        EVENT_COMMIT: ${{ github.event.pull_request.head.sha }}
+        EVENT_BASE: ${{ github.event.pull_request.base.sha }}
       # The matcher turns the lines of lint into annotations.
       run: |
         echo "::add-matcher::$GITHUB_ACTION_PATH/.github/lint-matcher.json"
         bash "$GITHUB_ACTION_PATH/scripts/action/action.sh" lint
     - name: Plan and render
-      if: always() && github.event_name == 'pull_request' && inputs.comment == 'true'
+      if: always() && (github.event_name == 'pull_request' || github.event_name == 'pull_request_target') && inputs.comment == 'true'
       shell: bash
       env:
         FILES: ${{ inputs.files }}
         CHART: ${{ inputs.chart }}
         CHARTS: ${{ inputs.charts }}
         ACCEPT_LABEL: ${{ inputs.accept-label }}
+        EVENT_NAME: ${{ github.event_name }}
         EVENT_TYPE: ${{ github.event.action }}
         EVENT_LABEL: ${{ github.event.label.name }}
         EVENT_SENDER: ${{ github.event.sender.login }}
         EVENT_COMMIT: ${{ github.event.pull_request.head.sha }}
+        EVENT_BASE: ${{ github.event.pull_request.base.sha }}
+        EVENT_TIME: ${{ github.event.pull_request.updated_at }}
         PULL_REQUEST: ${{ github.event.number }}
         GH_REPO: ${{ github.repository }}
         SERVER_URL: ${{ github.server_url }}

@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Prints what the last commit does to running virtual clusters, as Markdown: an overview, then the plan and the changes to the
+# Prints what a change does to running virtual clusters, as Markdown: an overview, then the plan and the changes to the
 # manifests of each one that a single file determines.
 # Exits with 1 if a change is harmful or rejected, or if its effect is unknown, and with 2 if a comparison could not run.
 #
 #   describe-change.sh FILE or FOLDER ...    CHART: the chart version of values files, which do not name one
 #                                            CHARTS: a folder with chart packages
+#                                            CHANGE_BASE: the commit to compare HEAD with, by default its first parent
 set -euo pipefail
 
 program=$(cd "$(dirname "$0")/../release" && pwd)/vcluster-wizard.js
@@ -19,10 +20,10 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 wizard() { node "$program" "$@" "${chart[@]}" 2>> "$scratch/errors"; }
 
-git rev-parse --quiet --verify HEAD^1 > /dev/null || { echo 'No earlier commit: check out with "fetch-depth: 2".' >&2; exit 2; }
+base=${CHANGE_BASE:-HEAD^1}
+git rev-parse --quiet --verify "$base^{commit}" > /dev/null || { echo 'No earlier commit: check out with "fetch-depth: 2".' >&2; exit 2; }
 
-# A merge commit of a pull request differs from its first parent by all changes of the pull request.
-for side in before:HEAD^1 after:HEAD; do
+for side in "before:$base" after:HEAD; do
   folder=$scratch/${side%%:*}
   mkdir "$folder"
   GIT_INDEX_FILE=$scratch/index git read-tree "${side#*:}"

@@ -1,154 +1,24 @@
-import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { load } from 'js-yaml'
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { builtFolder } from '../../src/cli/built-program.fixture.ts'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
 import { writeHelmRelease } from '../../src/cli/plan/installers.fixture.ts'
-import { execFileSync, spawnSync } from '../../src/testing/child-process.setup.ts'
-
-const root = join(import.meta.dirname, '../..')
-const scratch = mkdtempSync(join(tmpdir(), 'vcluster-wizard-action-'))
-const action = join(scratch, 'action')
-const repository = join(scratch, 'repository')
-const comments = join(scratch, 'comments.json')
-const requests = join(scratch, 'requests.txt')
-
-interface Comment {
-  readonly id: number
-  readonly user: { readonly type: string }
-  readonly body: string
-}
-
-interface Step {
-  readonly name: string
-  readonly run: string
-  readonly env: Readonly<Record<string, string>>
-}
-
-/**
- * Stands in for GitHub: keeps the comments on pull request 12 in a file, in pages, and rejects long ones.
- * Records the host and token that gh would use.
- */
-const gh = `#!${process.execPath}
-const { appendFileSync, readFileSync, writeFileSync } = require('node:fs')
-const { GH_HOST: host = 'github.com', GH_TOKEN, GH_ENTERPRISE_TOKEN } = process.env
-const token = host === 'github.com' || host.endsWith('.ghe.com') ? GH_TOKEN : GH_ENTERPRISE_TOKEN
-appendFileSync(${JSON.stringify(requests)}, host + ' ' + token + '\\n')
-const [command, flag, method, path, ...input] = process.argv.slice(2)
-const all = JSON.parse(readFileSync(${JSON.stringify(comments)}, 'utf8'))
-const { pathname, searchParams } = new URL(path, 'http://localhost/')
-const one = /^\\/repos\\/team\\/clusters\\/issues\\/comments\\/(\\d+)$/.exec(pathname)
-const isList = pathname === '/repos/team/clusters/issues/12/comments'
-const fail = (message) => { console.error('gh: ' + message); process.exit(1) }
-if (pathname.endsWith('/pulls/12')) { console.log('{"head": {"sha": "latest"}}'); process.exit() }
-if (command !== 'api' || flag !== '--method' || (!one && !isList)) fail('Not Found (HTTP 404)')
-const save = (list) => writeFileSync(${JSON.stringify(comments)}, JSON.stringify(list))
-const body = input.join(' ') === '--input -' ? JSON.parse(readFileSync(0, 'utf8')).body : ''
-if (body.length > 65536) fail('Body is too long (maximum is 65536 characters) (HTTP 422)')
-const id = one ? Number(one[1]) : all.reduce((last, { id }) => Math.max(last, id), 0) + 1
-const size = Number(searchParams.get('per_page') ?? 30)
-const start = (Number(searchParams.get('page') ?? 1) - 1) * size
-if (method === 'GET' && isList) console.log(JSON.stringify(all.slice(start, start + size)))
-else if (method === 'POST' && isList) save([...all, { id, user: { type: 'Bot' }, body }])
-else if (method === 'PATCH' && one) save(all.map((each) => (each.id === id ? { ...each, body } : each)))
-else if (method === 'DELETE' && one) save(all.filter((each) => each.id !== id))
-else fail('Not Found (HTTP 404)')
-`
-
-const git = (...args: readonly string[]): string =>
-  execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@localhost', ...args], {
-    cwd: repository,
-    encoding: 'utf8',
-  })
-
-/** Commits files to the repository; null removes one. */
-function commit(files: Readonly<Record<string, string | null>>): void {
-  for (const [name, text] of Object.entries(files)) {
-    const path = join(repository, name)
-    mkdirSync(dirname(path), { recursive: true })
-    if (text === null) rmSync(path)
-    else writeFileSync(path, text)
-  }
-  git('add', '.')
-  git('commit', '--quiet', '--allow-empty', '-m', 'Change')
-}
-
-/** Runs a program in the repository, with what GitHub tells every step. */
-function run(
-  program: string,
-  args: readonly string[],
-  env: Readonly<Record<string, string>>,
-): { readonly code: number | null; readonly out: string } {
-  const { status, stdout, stderr } = spawnSync(program, args, {
-    cwd: repository,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'pipe'],
-    env: {
-      PATH: `${join(scratch, 'bin')}:${dirname(process.execPath)}:${process.env['PATH']}`,
-      GITHUB_ACTION_PATH: action,
-      GITHUB_STEP_SUMMARY: join(scratch, 'summary.md'),
-      GITHUB_SERVER_URL: 'https://github.com',
-      GITHUB_RUN_ID: '7',
-      RUNNER_TEMP: scratch,
-      ...env,
-    },
-  })
-  return { code: status, out: stdout + stderr }
-}
-
-/** Runs a step of action.yml with these inputs, which may also replace facts of GitHub. */
-function runStep(name: string, inputs: Readonly<Record<string, string>>): ReturnType<typeof run> {
-  const { runs } = load(readFileSync(join(root, 'action.yml'), 'utf8')) as {
-    readonly runs: { readonly steps: readonly Step[] }
-  }
-  const step = runs.steps.find((candidate) => candidate.name === name)
-  const facts: Readonly<Record<string, string>> = {
-    'github.event.number': '12',
-    'github.repository': 'team/clusters',
-    'github.server_url': 'https://github.com',
-    'github.token': 'issued',
-  }
-  const env = Object.entries(step?.env ?? {}).map(([key, value]) => [
-    key,
-    value.replaceAll(
-      /\$\{\{ (?:inputs\.)?(\S+) \}\}/g,
-      (_, word: string) => inputs[word] ?? facts[word] ?? '',
-    ),
-  ])
-  return run('bash', ['-eo', 'pipefail', '-c', step?.run ?? 'exit 9'], Object.fromEntries(env))
-}
-
-const written = (): readonly Comment[] => JSON.parse(readFileSync(comments, 'utf8')) as Comment[]
-const write = (list: readonly Comment[]): void => writeFileSync(comments, JSON.stringify(list))
-
-/** More comments than GitHub returns at once, the last one by another workflow. */
-const others: readonly Comment[] = Array.from({ length: 130 }, (_, index) => ({
-  id: index + 1,
-  user: { type: index === 129 ? 'Bot' : 'User' },
-  body: index === 50 ? '<!-- vcluster-wizard -->\nFrom a person' : `Comment ${index}`,
-}))
+import {
+  action,
+  commit,
+  git,
+  others,
+  repository,
+  requests,
+  run,
+  runStep,
+  scratch,
+  workflowUser,
+  write,
+  written,
+} from './action.fixture.ts'
 
 const values = (host: string): string =>
   `controlPlane:\n  ingress:\n    enabled: true\n    host: ${host}.example.com\n`
-
-beforeAll(() => {
-  cpSync(builtFolder, join(action, 'release'), { recursive: true })
-  for (const folder of ['scripts/action', '.github']) mkdirSync(join(action, folder), { recursive: true })
-  for (const name of [
-    'describe-change.sh',
-    'action/action.sh',
-    'action/comment-change.mjs',
-    'action/changed-first.mjs',
-  ])
-    copyFileSync(join(root, 'scripts', name), join(action, 'scripts', name))
-  mkdirSync(join(scratch, 'bin'))
-  writeFileSync(join(scratch, 'bin/gh'), gh, { mode: 0o755 })
-  mkdirSync(repository)
-  git('init', '--quiet')
-})
-beforeEach(() => write(others))
-afterAll(() => rmSync(scratch, { recursive: true }))
 
 test('a pull request has one comment, which goes when the change is taken back', () => {
   const name = 'my clusters/vcluster.yaml'
@@ -164,7 +34,7 @@ test('a pull request has one comment, which goes when the change is taken back',
   runStep('Plan and render', inputs)
   expect(written().slice(0, others.length)).toEqual(others)
   expect(written().slice(others.length)).toEqual([
-    { ...comment, body: expect.stringContaining('c.example.com') },
+    { ...comment, updated_at: expect.any(String), body: expect.stringContaining('c.example.com') },
   ])
 
   commit({ [name]: null })
@@ -187,7 +57,12 @@ test.each(['github.com', 'team.ghe.com', 'git.example.com'])('the token of %s go
 test('findings in changed files come first, each with its fix', () => {
   commit({ 'order/a/vcluster.yaml': 'telemetry: {enabled: maybe}\n' })
   commit({ 'order/ü b/vcluster.yaml': 'sync: {toHots: {}}\n' })
-  const { code, out } = runStep('Lint', { files: './order', options: '--verbose' })
+  commit({})
+  const { code, out } = runStep('Lint', {
+    files: './order',
+    options: '--verbose',
+    'github.event.pull_request.base.sha': git('rev-parse', 'HEAD~2'),
+  })
   expect(code).toBe(1)
   expect(out).toMatch(/ü b\/vcluster\.yaml:1:\d+ error .*\n +fix .*\n[^]*a\/vcluster\.yaml:1:\d+ error /)
 })
@@ -260,8 +135,8 @@ spec:
 
 /** Checks out what GitHub does: a commit that merges the last one into `base`. Returns the label's event. */
 function checkOutPullRequest(base: string): Readonly<Record<string, string>> {
-  const head = git('rev-parse', 'HEAD').trim()
-  git('reset', '--quiet', git('commit-tree', 'HEAD^{tree}', '-p', base, '-p', head, '-m', 'Merge').trim())
+  const head = git('rev-parse', 'HEAD')
+  git('reset', '--quiet', git('commit-tree', 'HEAD^{tree}', '-p', base, '-p', head, '-m', 'Merge'))
   return {
     files: 'shop',
     'accept-label': 'accept plan',
@@ -274,7 +149,7 @@ function checkOutPullRequest(base: string): Readonly<Record<string, string>> {
 
 function openPullRequest(newRelease: string | null) {
   commit({ 'shop/release.yaml': writeHelmRelease() })
-  const base = git('rev-parse', 'HEAD').trim()
+  const base = git('rev-parse', 'HEAD')
   commit({ 'shop/release.yaml': newRelease })
   return { base, labeled: checkOutPullRequest(base) }
 }
@@ -308,7 +183,70 @@ test.each([
   commit({})
   expect(runPlanStep({ ...checkOutPullRequest(base), 'github.event.action': 'synchronize' }).code).toBe(1)
   // A re-run has the old event, but may check out the new commit.
-  expect(runPlanStep(labeled).code).toBe(1)
+  expect(runPlanStep(labeled).code).toBe(2)
+})
+
+const [beforeLabel, labelTime, afterLabel] = [
+  '2020-01-01T10:00:00Z',
+  '2020-01-01T10:01:00Z',
+  '2020-01-01T10:02:00Z',
+] as const
+
+/** As version 1.7.0 wrote it. */
+const askForLabel = (sha: string): string =>
+  `**This change has a harmful or unknown effect.** To accept it for commit ${sha}, add the label \`accept plan\`.`
+const [current, earlier] = [askForLabel('HEAD'), askForLabel('a'.repeat(40))]
+
+/** Returns the event of a label that was added to a removal with this comment. */
+function labelRemoval(text: string, user = workflowUser, time: string = beforeLabel) {
+  const { labeled } = openPullRequest(null)
+  const body = `<!-- vcluster-wizard -->\n${text.replace('HEAD', git('rev-parse', 'HEAD^2'))}`
+  write([...others, { id: 200, user, body, updated_at: time }])
+  return { ...labeled, 'github.event.pull_request.updated_at': labelTime }
+}
+
+test.each([
+  { comment: 'shows another commit', text: earlier },
+  { comment: 'has no verdict', text: `### 1 of 1 virtual clusters are affected\n\n${current}` },
+  { comment: 'was updated after the label', text: current, time: afterLabel },
+  { comment: 'is by a person', text: current, user: { type: 'User', login: 'ada' } },
+  { comment: 'is by another app', text: current, user: { type: 'Bot', login: 'other[bot]' } },
+])('the label is refused if the comment $comment', ({ text, user, time }) => {
+  expect(runPlanStep(labelRemoval(text, user, time))).toEqual({
+    code: 1,
+    verdict: expect.stringContaining('The label was refused'),
+    plan: expect.stringContaining('Removed'),
+  })
+})
+
+test('the label accepts the commit in a comment of 1.7.0, also in a re-run', () => {
+  const labeled = labelRemoval(current)
+  expect([labeled, labeled].map((event) => runPlanStep(event).code)).toEqual([0, 0])
+})
+
+test('a refused label stays refused in a re-run, and accepts when it is added again', () => {
+  const labeled = labelRemoval(earlier)
+  const again = { ...labeled, 'github.event.pull_request.updated_at': '2100-01-01T00:00:00Z' }
+  expect([labeled, labeled, again].map((event) => runPlanStep(event).code)).toEqual([1, 1, 0])
+})
+
+const forbidden = 'Resource not accessible by integration (HTTP 403)'
+
+test.each([
+  { methods: 'POST PATCH', failure: forbidden, event: 'labeled', code: 0 },
+  { methods: 'POST PATCH', failure: forbidden, event: 'synchronize', code: 1 },
+  { methods: 'GET', failure: forbidden, event: 'labeled', code: 0 },
+  { methods: 'GET', failure: 'API rate limit exceeded (HTTP 403)', event: 'labeled', code: 1 },
+  { methods: 'PATCH', failure: 'Bad Gateway (HTTP 502)', event: 'labeled', code: 1 },
+])('if $methods gets $failure, the run for $event exits with $code', ({ methods, failure, event, code }) => {
+  const summary = join(scratch, 'summary.md')
+  writeFileSync(summary, '')
+  const inputs = { ...labelRemoval(earlier), 'github.event.action': event }
+  expect(runStep('Plan and render', inputs, { FAILING_METHODS: methods, FAILURE: failure })).toEqual({
+    code,
+    out: expect.stringContaining('::warning::'),
+  })
+  expect(readFileSync(summary, 'utf8').startsWith('**Accepted**')).toBe(code === 0)
 })
 
 test('only the named label accepts, and its name stays text', () => {

@@ -11,13 +11,28 @@ while IFS= read -r line; do
   if [ -e "$line" ]; then files+=("$line"); else files+=($line); fi
 done <<< "$FILES"
 
+# Prints the commit from which HEAD differs by the whole pull request. Fails if the checkout has none.
+find_base() {
+  local head
+  head=$(git rev-parse HEAD) || return 1
+  if [ "$head" = "$EVENT_COMMIT" ]; then
+    # In a shallow history, Git may find an older common ancestor than the right one.
+    [ "$(git rev-parse --is-shallow-repository)" = false ] && git merge-base "$EVENT_BASE" HEAD
+  else
+    # The base of GitHub's merge commit may be newer than that of the event. A later "git pull" on the
+    # branch of the pull request has the same second parent, but its first one is not the base.
+    [ "$(git rev-parse HEAD^2)" = "$EVENT_COMMIT" ] &&
+      [ "$(git rev-parse "refs/remotes/origin/$GITHUB_HEAD_REF")" != "$head" ] && git rev-parse HEAD^1
+  fi
+} 2> /dev/null
+
 lint() {
   # xargs reads quotes like a shell, but expands nothing.
   local words options=() option
   words=$(xargs printf '%s\n' <<< "$OPTIONS")
   while IFS= read -r option; do [ -z "$option" ] || options+=("$option"); done <<< "$words"
   node "$program" lint "${files[@]}" "${options[@]}" ${CHART:+--chart "$CHART"} ${CHARTS:+--charts "$CHARTS"} ${FAIL_ON:+--fail-on "$FAIL_ON"} |
-    node "$scripts/changed-first.mjs"
+    node "$scripts/changed-first.mjs" "$(find_base || echo HEAD^1)"
 }
 
 # Runs a command whose gh talks to the server that issued the token. Without a host, gh would send the token to github.com.
@@ -34,42 +49,61 @@ with_token() {
 # GitHub ignores the case of labels.
 to_lowercase() { tr '[:upper:]' '[:lower:]' <<< "$1"; }
 
-is_accepted() {
+is_label_added() {
   [ -n "$ACCEPT_LABEL" ] && [ "$EVENT_TYPE" = labeled ] || return 1
-  [ "$(to_lowercase "$EVENT_LABEL")" = "$(to_lowercase "$ACCEPT_LABEL")" ] || return 1
-  # A re-run repeats the event, but a checkout of a branch then gets a later commit. The usual checkout is a
-  # merge commit, whose second parent is the head of the pull request.
-  local commit
-  for commit in $(git rev-parse HEAD) $(git rev-parse --quiet --verify HEAD^2); do
-    [ "$commit" != "$EVENT_COMMIT" ] || return 0
-  done
-  return 1
+  [ "$(to_lowercase "$EVENT_LABEL")" = "$(to_lowercase "$ACCEPT_LABEL")" ]
 }
 
 # Only a backtick or a line break can end a code span of Markdown.
 format_code() { printf '`%s`' "${1//[\`[:cntrl:]]/ }"; }
 
+refuse_plan() {
+  echo "::error::The pull request was not planned. $1"
+  exit 2
+}
+
+comment() { with_token node "$scripts/comment-change.mjs" "$1"; }
+
+# The verdict comes first, because a long comment loses its end. comment-change.mjs reads its commit back.
+format_report() {
+  [ -z "$1" ] || printf '%s\n\n' "$1"
+  cat "$2"
+}
+
 describe() {
-  local plan=$RUNNER_TEMP/plan.md change=$RUNNER_TEMP/change.md code=0 verdict=
-  bash "$scripts/../describe-change.sh" "${files[@]}" > "$plan" || code=$?
+  local plan=$RUNNER_TEMP/plan.md change=$RUNNER_TEMP/change.md base code=0 verdict= comment_code=0 cannot_comment=3
+  # That event would give the files of a fork to a step with a token that can write.
+  [ "$EVENT_NAME" != pull_request_target ] ||
+    refuse_plan 'Use the event "pull_request", and check out with "fetch-depth: 2" and no "ref". To run only lint, set "comment: false".'
+  base=$(find_base) ||
+    refuse_plan "Check out its merge commit with \"fetch-depth: 2\" and no \"ref\", or its head commit $EVENT_COMMIT with \"fetch-depth: 0\"."
+  CHANGE_BASE=$base bash "$scripts/../describe-change.sh" "${files[@]}" > "$plan" || code=$?
   # A failure without a plan proves nothing about the change.
   [ "$code" = 0 ] || [ -s "$plan" ] || return "$code"
+  local acceptance="**Accepted** by $(format_code "$EVENT_SENDER") for commit $EVENT_COMMIT. A later push needs a new acceptance."
   if [ "$code" -gt 1 ]; then
     verdict='**A comparison could not run**, so this plan is incomplete and cannot be accepted.'
-  elif [ "$code" = 1 ] && is_accepted; then
-    code=0
-    verdict="**Accepted** by $(format_code "$EVENT_SENDER") for commit $EVENT_COMMIT. A later push needs a new acceptance."
+  elif [ "$code" = 1 ] && is_label_added && comment --was-shown; then
+    code=0 verdict=$acceptance
+  elif [ "$code" = 1 ] && is_label_added; then
+    verdict='**The label was refused**, because no comment was found that showed this plan when the label was added.'
+    verdict+=" To accept the plan for commit $EVENT_COMMIT, remove the label $(format_code "$ACCEPT_LABEL") and add it again."
   elif [ "$code" = 1 ] && [ -n "$ACCEPT_LABEL" ]; then
     verdict="**This change has a harmful or unknown effect.** To accept it for commit $EVENT_COMMIT, add the label"
     verdict+=" $(format_code "$ACCEPT_LABEL"). If the label is already there, remove it first."
   elif [ "$code" = 1 ]; then
     verdict='**This change has a harmful or unknown effect.** To let a reviewer accept it, set the input `accept-label` of the action.'
   fi
-  # The verdict comes first, because a long comment loses its end.
-  { [ -z "$verdict" ] || printf '%s\n\n' "$verdict"; cat "$plan"; } > "$change"
-  cat "$change" >> "$GITHUB_STEP_SUMMARY"
-  with_token node "$scripts/comment-change.mjs" "$change" ||
+  format_report "$verdict" "$plan" > "$change"
+  comment "$change" || comment_code=$?
+  if [ "$comment_code" = "$cannot_comment" ]; then
     echo "::warning::This workflow may not comment, so the effects of the change are only in its summary."
+    # Only an attempt to write shows the permission. Without it, no comment could ever show this commit.
+    if [ "$code" = 1 ] && is_label_added; then code=0 verdict=$acceptance; fi
+  elif [ "$comment_code" != 0 ]; then
+    echo "::warning::The comment could not be updated, so the effects of the change are only in the workflow summary."
+  fi
+  format_report "$verdict" "$plan" >> "$GITHUB_STEP_SUMMARY"
   return "$code"
 }
 

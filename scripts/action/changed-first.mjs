@@ -1,13 +1,13 @@
-// Copies the output of lint, with the findings in files that the last commit changed first. GitHub marks only
+// Copies the output of lint, with the findings in files that changed since a commit first. GitHub marks only
 // the first findings of a step.
 //
-//   vcluster-wizard lint clusters | node changed-first.mjs
+//   vcluster-wizard lint clusters | node changed-first.mjs HEAD^1
 import { spawnSync } from 'node:child_process'
 import { resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 
 // Without an earlier commit, Git lists nothing, and the order stays.
-const { stdout } = spawnSync('git', ['diff', '--name-only', '--relative', '-z', 'HEAD^1', 'HEAD'], {
+const { stdout } = spawnSync('git', ['diff', '--name-only', '--relative', '-z', process.argv[2], 'HEAD'], {
   encoding: 'utf8',
   maxBuffer: Infinity,
 })

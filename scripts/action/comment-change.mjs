@@ -1,8 +1,10 @@
 // Keeps one comment on a pull request up to date with a Markdown file. If the file is empty, it deletes the
-// comment.
+// comment. Exits with 3 if the workflow cannot comment.
 //
 //   GH_REPO=OWNER/NAME PULL_REQUEST=12 node comment-change.mjs change.md
-import { execFileSync } from 'node:child_process'
+//
+// With --was-shown instead of a file, it only checks that the comment showed EVENT_COMMIT at EVENT_TIME.
+import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 
 /**
@@ -10,29 +12,36 @@ import { readFileSync } from 'node:fs'
  * author.
  */
 const marker = '<!-- vcluster-wizard -->'
+const author = 'github-actions[bot]'
 /** GitHub rejects longer comments. */
 const maxLength = 65_536
 
-const { GH_REPO, PULL_REQUEST, GITHUB_SERVER_URL, GITHUB_RUN_ID, GITHUB_RUN_ATTEMPT, EVENT_COMMIT } =
-  process.env
+const { GH_REPO, PULL_REQUEST, GITHUB_SERVER_URL, GITHUB_RUN_ID, GITHUB_RUN_ATTEMPT } = process.env
+const { EVENT_COMMIT, EVENT_TIME } = process.env
 const issues = `repos/${GH_REPO}/issues`
 
 /** Sends a request to the API of GitHub. */
 function request(method, path, body) {
   const input = body === undefined ? [] : ['--input', '-']
-  const answer = execFileSync('gh', ['api', '--method', method, path, ...input], {
+  const { status, stdout, stderr, error } = spawnSync('gh', ['api', '--method', method, path, ...input], {
     input: JSON.stringify(body),
-    stdio: ['pipe', 'pipe', 'inherit'],
+    encoding: 'utf8',
     maxBuffer: Infinity,
   })
-  return answer.length > 0 ? JSON.parse(answer.toString()) : null
+  if (status !== 0) {
+    console.error(stderr || String(error))
+    // An outage must not count as a missing permission, with which the label needs no comment.
+    const isForbidden = /HTTP 403/.test(stderr) && !/rate limit/i.test(stderr)
+    process.exit(isForbidden || error?.code === 'ENOENT' ? 3 : 1)
+  }
+  return stdout === '' ? null : JSON.parse(stdout)
 }
 
 function ownComments() {
   const found = []
   for (let page = 1; ; page++) {
     const comments = request('GET', `${issues}/${PULL_REQUEST}/comments?per_page=100&page=${page}`)
-    found.push(...comments.filter(({ body, user }) => user.type === 'Bot' && body.startsWith(marker)))
+    found.push(...comments.filter(({ body, user }) => user?.login === author && body.startsWith(marker)))
     if (comments.length < 100) return found
   }
 }
@@ -53,6 +62,18 @@ function shorten(text, length) {
     if (fence === '' && depth === 0) end = position
   }
   return text.slice(0, end).trimEnd() + notice
+}
+
+function wasShown({ body, updated_at }) {
+  const [, verdict = ''] = body.split('\n')
+  if (/^\*\*.*? for commit (\w+)/.exec(verdict)?.[1] !== EVENT_COMMIT) return false
+  // The run of a push may update the comment after the label was added, but before the label's run reads it.
+  return verdict.startsWith('**Accepted**') || Date.parse(updated_at) <= Date.parse(EVENT_TIME)
+}
+
+if (process.argv[2] === '--was-shown') {
+  const comments = ownComments()
+  process.exit(comments.length > 0 && comments.every(wasShown) ? 0 : 1)
 }
 
 // A reviewer accepts the plan in the comment, so the re-run of an earlier commit must not replace it.
