@@ -3,13 +3,17 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
 import { defaultConfig } from '../src/core/config.ts'
-import { expect, test } from './page.ts'
+import { expectSameInLink, provokeWarnings } from './main-job.ts'
+import { expect, test, type Wizard } from './page.ts'
 
 /** A user who follows the visible texts, with a click counter. */
 class Visitor {
   clicks = 0
+  readonly page: Page
 
-  constructor(readonly page: Page) {}
+  constructor(readonly wizard: Wizard) {
+    this.page = wizard.page
+  }
 
   async click(words: string): Promise<void> {
     this.clicks += 1
@@ -42,11 +46,9 @@ class Visitor {
   }
 
   /** Downloads the values file and returns its content. */
-  async download(): Promise<string> {
-    const download = this.page.waitForEvent('download')
+  download(): Promise<string> {
     this.clicks += 1
-    await this.page.getByRole('button', { name: 'Download values.yaml' }).first().click()
-    return readFileSync(await (await download).path(), 'utf8')
+    return this.wizard.download('values.yaml')
   }
 }
 
@@ -81,7 +83,7 @@ test.describe('on a wide screen', () => {
     wizard,
     page,
   }) => {
-    const visitor = new Visitor(page)
+    const visitor = new Visitor(wizard)
     await wizard.open()
     await visitor.choose('GKE')
     await expect(
@@ -104,7 +106,7 @@ test('fixes the guide’s example in a few clicks and keeps its comments @journe
   wizard,
   page,
 }) => {
-  const visitor = new Visitor(page)
+  const visitor = new Visitor(wizard)
   await wizard.open()
   await visitor.preload(guide)
   await visitor.follow('Findings')
@@ -124,7 +126,7 @@ test('fixes the guide’s example in a few clicks and keeps its comments @journe
 })
 
 test('takes the guide’s settings through the form without a dead end', async ({ wizard, page }) => {
-  const visitor = new Visitor(page)
+  const visitor = new Visitor(wizard)
   const main = page.getByRole('main')
   const field = (name: string) => main.getByLabel(name, { exact: true }).and(page.locator('input'))
   const enter = async (query: string, name: string, value: string): Promise<void> => {
@@ -166,33 +168,30 @@ test('takes the guide’s settings through the form without a dead end', async (
     expect(file).toContain(line)
 })
 
-test('each mistake of the guide has a warning with its name, and a changed line', async ({
+test('the five steps lead to the three warnings, and Copy, both downloads and a link have the result @journey', async ({
   wizard,
   page,
+  browser,
 }) => {
-  const shows = async (warning: string, line: RegExp): Promise<void> => {
-    await expect(page.getByRole('main').getByText(`Warning: ${warning}`)).toBeVisible()
-    await expect(wizard.output.locator('.view-lines').getByText(line).first()).toBeInViewport()
-  }
   await wizard.open()
-  await wizard.step('High availability')
-  await expect(page.getByRole('radio', { name: /^One / })).toBeChecked()
-  await page.getByRole('button', { name: 'More etcd members' }).click()
-  await shows('Even number of etcd members', /replicas:\s4/)
-
-  await wizard.step('Scheduling')
-  await page.getByRole('combobox', { name: 'Control plane, Anti-affinity' }).selectOption({ index: 2 })
-  await shows('No anti-affinity', /scheduling:/)
-
-  await wizard.step('Persistence')
-  await page.getByRole('combobox', { name: 'Storage class' }).click()
-  await page.getByRole('option', { name: /^sc1.*HDD/ }).click()
-  await shows('HDD storage for etcd', /storageClass:\ssc1/)
+  const values = await provokeWarnings(wizard)
   await expect(page.getByRole('main').getByRole('link', { name: '3 warnings' })).toBeVisible()
+  expect(await wizard.values()).toBe(values)
+
+  await wizard.tab(/^Manifests/)
+  const manifests = await wizard.download('manifests')
+  const etcd = parseAllDocuments(manifests).find((object) => object.get('kind') === 'StatefulSet')
+  expect(etcd?.toJS()).toMatchObject({
+    metadata: { name: 'my-vcluster-etcd' },
+    spec: { replicas: 4, volumeClaimTemplates: [{ spec: { storageClassName: 'sc1' } }] },
+  })
+  expect(await wizard.outputText()).toBe(manifests)
+
+  await expectSameInLink(wizard, await browser.newContext(), values)
 })
 
 test('opens a HelmRelease, reports what would fail and fixes it @journey', async ({ wizard, page }) => {
-  const visitor = new Visitor(page)
+  const visitor = new Visitor(wizard)
   await wizard.open()
   await visitor.preload(helmRelease)
   await expect(page.getByRole('main').getByText('It will not start')).toBeVisible()
@@ -207,7 +206,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
   test('creates a development cluster @journey', async ({ wizard, page }) => {
-    const visitor = new Visitor(page)
+    const visitor = new Visitor(wizard)
     await wizard.open()
     await visitor.choose('EKS')
     await visitor.choose('Small')
@@ -228,7 +227,7 @@ test('gives a team what it needs behind a quota and network isolation, and its I
   wizard,
   page,
 }) => {
-  const visitor = new Visitor(page)
+  const visitor = new Visitor(wizard)
   await wizard.open()
   await visitor.choose('EKS')
   await visitor.follow('Workloads')

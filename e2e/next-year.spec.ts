@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import type { BrowserContext } from '@playwright/test'
@@ -7,69 +7,13 @@ import { defaultConfig } from '../src/core/config.ts'
 import { execFileSync } from '../src/testing/child-process.setup.ts'
 import { testDate } from '../src/testing/clock.setup.ts'
 import { linkOf } from './hostile.ts'
-import { expect, test, Wizard } from './page.ts'
+import { expectSameInLink, provokeWarnings } from './main-job.ts'
+import { expect, test } from './page.ts'
 
 const today = testDate.replace(/^\d+/, (year) => String(Number(year) + 1))
-test.use({ today, permissions: ['clipboard-read', 'clipboard-write'] })
+test.use({ today })
 
-const warnings = ['Even number of etcd members', 'No anti-affinity', 'HDD storage for etcd']
 const versionField = { name: 'vCluster version' }
-
-/** Goes from the first step to the three warnings, and returns the downloaded file. */
-async function provokeWarnings(wizard: Wizard): Promise<string> {
-  const { page } = wizard
-  const main = page.getByRole('main')
-  async function goNext(step: string): Promise<void> {
-    await main.getByText(`Next: ${step}`).click()
-    await expect(wizard.heading).toHaveText(step)
-  }
-  expect(new URL(page.url()).pathname).toBe('/vcluster-wizard/')
-  expect(await page.evaluate(() => new Date().toISOString())).toContain(today)
-
-  await goNext('Distro')
-  await goNext('Backing store')
-  await expect(page.getByRole('radio', { name: /^Deployed etcd/ })).toBeChecked()
-  await goNext('High availability')
-  await page.getByRole('button', { name: 'More etcd members' }).click()
-  await expect(main.getByText(`Warning: ${warnings[0]}`)).toBeVisible()
-  await goNext('Scheduling')
-  await page.getByRole('combobox', { name: 'Control plane, Anti-affinity' }).selectOption({ label: 'None' })
-  await expect(main.getByText(`Warning: ${warnings[1]}`)).toBeVisible()
-  await goNext('Persistence')
-  await page.getByRole('combobox', { name: 'Storage class' }).click()
-  await page.getByRole('option', { name: /^sc1.*HDD/ }).click()
-  await expect(main.getByText(`Warning: ${warnings[2]}`)).toBeVisible()
-
-  await wizard.tab(/^Manifests/)
-  await expect(wizard.output.locator('.view-lines').getByText(/storageClassName:\ssc1/)).toBeVisible()
-  await wizard.tab('values.yaml')
-  const download = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Download values.yaml' }).click()
-  const values = readFileSync(await (await download).path(), 'utf8')
-  expect(values).toContain('replicas: 4')
-  expect(values).toContain('storageClass: sc1')
-  return values
-}
-
-async function expectSameInLink(
-  wizard: Wizard,
-  readerContext: BrowserContext,
-  values: string,
-): Promise<void> {
-  const { page } = wizard
-  await wizard.share()
-  // A setting that we do not know may be a secret, so the page asks first.
-  if (values.includes('courage')) await page.getByRole('button', { name: 'Copy link' }).click()
-  await expect(page.getByRole('dialog')).toContainText(/copied/i)
-  await page.keyboard.press('Escape')
-  const reader = new Wizard(await readerContext.newPage())
-  await reader.page.goto(await page.evaluate(() => navigator.clipboard.readText()))
-  await expect(reader.heading).toHaveText('Shared with you: my-vcluster')
-  for (const warning of warnings) await expect(reader.page.getByRole('main')).toContainText(warning)
-  expect(await reader.values()).toBe(values)
-  reader.expectClean()
-  await readerContext.close()
-}
 
 test('a year later, the five steps lead to the three warnings, the file and a link', async ({
   wizard,
@@ -77,6 +21,7 @@ test('a year later, the five steps lead to the three warnings, the file and a li
   browser,
 }) => {
   await wizard.open()
+  expect(await page.evaluate(() => new Date().toISOString())).toContain(today)
   await expectSameInLink(wizard, await browser.newContext(), await provokeWarnings(wizard))
   await wizard.step('Distro')
   await expect(page.getByText(/^This list is from .*helm pull/)).toBeVisible()

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test as base } from './clock.ts'
 
@@ -174,6 +175,16 @@ export class Wizard {
     await expect.poll(copied).not.toBe('nothing yet')
     // The clipboard of Windows converts line ends.
     return process.platform === 'win32' ? (await copied()).replaceAll('\r\n', '\n') : copied()
+  }
+
+  /** Presses "Download NAME", and returns the text of the saved file. */
+  async download(name: string): Promise<string> {
+    const download = this.page.waitForEvent('download')
+    await this.page
+      .getByRole('button', { name: `Download ${name}` })
+      .first()
+      .click()
+    return readFileSync(await (await download).path(), 'utf8')
   }
 
   /** Checks that there were no requests to other hosts and no errors. */

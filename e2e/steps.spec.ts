@@ -120,7 +120,7 @@ test('a fix with a long path does not cover the text of its finding', async ({ w
   expect(button?.x).toBeGreaterThan((words?.x ?? 0) + (words?.width ?? 0))
 })
 
-test('two clicks choose a hard disk for etcd and show its warning @journey', async ({ wizard, page }) => {
+test('two clicks choose a hard disk for etcd and show its warning', async ({ wizard, page }) => {
   await wizard.open('persistence')
   await wizard.whole()
   const field = page.getByRole('combobox', { name: 'Storage class' })
