@@ -40,6 +40,9 @@ jobs:
         run: npm ci
       - if: steps.earlier.outputs.passed != 'true'
         run: npm test
+      # `npm test` leaves out the tests of the whole page.
+      - if: steps.earlier.outputs.passed != 'true'
+        run: npm run test:unit -- --project=page
       - if: steps.earlier.outputs.passed != 'true'
         run: bash scripts/workflows/test-status.sh record
         env:

@@ -10,6 +10,7 @@ import { serveFiles } from './rehearsal/serve-files.ts'
 const npm = `#!/bin/sh
 case $* in
   test) exit "\${TEST_EXIT:-0}" ;;
+  *--project=page) exit "\${PAGE_EXIT:-0}" ;;
   'run build') mkdir -p dist/charts && echo [] > dist/charts/index.json ;;
   'run build:release') mkdir -p release && touch release/built && eval "$MEANWHILE" ;;
   'run charts -- --site '*) exit "\${SITE_EXIT:-0}" ;;
@@ -62,7 +63,7 @@ async function deploy(event: string, more: NodeJS.ProcessEnv = {}): Promise<obje
     'refs/heads/main',
   )
   return {
-    tested: results.some(({ command }) => command === 'npm test'),
+    tested: results.some(({ command }) => /^npm (?:run )?test/.test(command)),
     published: existsSync(join(folder, 'site')),
     failed: results.filter(({ outcome }) => outcome === 'failed').map(({ job }) => job),
   }
@@ -74,9 +75,12 @@ test('the daily run publishes the release commit of a tested push without testin
   expect(await deploy('schedule')).toEqual({ tested: false, published: true, failed: [] })
 })
 
-test('neither a push nor the daily run publishes a commit whose tests fail', async () => {
+test.each([
+  { tests: 'npm test', env: { TEST_EXIT: '1' } },
+  { tests: 'the tests of the page', env: { PAGE_EXIT: '1' } },
+])('neither a push nor the daily run publishes a commit that fails $tests', async ({ env }) => {
   for (const event of ['push', 'schedule'])
-    expect(await deploy(event, { TEST_EXIT: '1' })).toEqual({
+    expect(await deploy(event, env)).toEqual({
       tested: true,
       published: false,
       failed: ['test'],

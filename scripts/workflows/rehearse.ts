@@ -100,7 +100,7 @@ async function rehearseNewReleases(): Promise<void> {
   files[supportTablePath] = String(files[supportTablePath]).replace(`v${longTermMinor}`, '$& (LTS)')
 
   const daily = await rehearse('The daily run, with new releases', 'daily.yml', 'schedule', main)
-  ok(!daily.includes('npm test'), 'Unchanged sources were tested again')
+  ok(!daily.some((command) => /^npm (?:run )?test/.test(command)), 'Unchanged sources were tested again')
   const listed = readList(join(site, 'charts'))
   const findEntry = (version: string) => listed.find((chart) => chart.verified && chart.version === version)
   ok(findEntry(nextVersion)?.heldBack, `${nextVersion} was not held back`)
