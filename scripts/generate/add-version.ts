@@ -27,7 +27,7 @@ import { recordOf, renderHere } from '../test/helm-check/renderings.ts'
  * the latest patch release of a known one. Writes facts, lifetimes, images and support dates, and lists what
  * is left to port: the templates whose objects differ from the chart's own. For a patch release, it also
  * names the templates that changed. For a new minor version, it records Helm's output (from the PATH or HELM)
- * and updates the manual. CONTRIBUTING.md says what a person has to decide.
+ * and updates the manual. docs/recipes.md says what a person has to decide.
  *
  *   --chart-version V   including patch, `0.37.0` (default: from Chart.yaml, which says 0.0.1 in a source
  *                       checkout)

@@ -7,7 +7,7 @@ import { readGates } from './kubernetes-options/read-gates.ts'
 import { addRelease, type Seen } from './kubernetes-options/table.ts'
 
 /**
- * Adds Kubernetes releases to the tables of feature gates and flags, oldest first (docs/kubernetes-facts.md).
+ * Adds Kubernetes releases to the tables of feature gates and flags, oldest first (docs/recipes.md).
  * Usage:
  *
  *   npx tsx scripts/generate/kubernetes-options.ts feature-gates 1.37.0=CHECKOUT ...

@@ -36,7 +36,7 @@ export function formatNews(
       ? `**What you must do**\n\n${tasks.join('\n')}`
       : '**You do not need to do anything.** You can ignore or close this pull request.',
     proposals.length > 0
-      ? `The site offers ${proposals.map(({ version }) => version).join(', ')} without a merge. Building a chart in is optional: follow "Add a version of the chart" in CONTRIBUTING.md before you merge.`
+      ? `The site offers ${proposals.map(({ version }) => version).join(', ')} without a merge. Building a chart in is optional: follow "Add a version of the chart" in docs/recipes.md before you merge.`
       : 'This pull request changes no files. Close it after reading.',
     ...(postponed.length > 0 ? [`Not checked yet, because time ran out: ${postponed.join(', ')}.`] : []),
     ...problems.flatMap(({ version, state, reason }, i) => [

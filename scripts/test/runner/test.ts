@@ -10,7 +10,7 @@ import { isTest, laterTestsInCi, usualTests } from './tiers.ts'
 import { tallyUnitReport } from './unit-report.ts'
 
 /**
- * Runs one of the three tiers of checks; CONTRIBUTING.md describes them. The last line is
+ * Runs one of the three tiers of checks; docs/testing.md describes them. The last line is
  * `N passed, N failed`, where a check without separate cases, such as the linter, counts as one. If a
  * step or test lacks a program, `, N skipped` follows.
  */

@@ -87,10 +87,10 @@ function requirePrograms(folder: string | undefined): string {
     (name) => !folder || !existsSync(join(folder, name)),
   )
   if (!folder || missing.length > 0)
-    throw new Error(`--argo must name a folder with ${missing.join(', ')}: see CONTRIBUTING.md`)
+    throw new Error(`--argo must name a folder with ${missing.join(', ')}: see docs/testing.md`)
   // The application controller has no option to bind its metrics port to loopback only.
   if (Object.keys(networkInterfaces()).join() !== 'lo')
-    throw new Error('Argo CD needs a network namespace with only loopback: see CONTRIBUTING.md')
+    throw new Error('Argo CD needs a network namespace with only loopback: see docs/testing.md')
   return resolve(folder)
 }
 

@@ -39,7 +39,8 @@ const getShape = memoizePerObject((schema: JsonObject) =>
 )
 
 /**
- * Decides what a paste does, in the order of docs/page.md. Null means: insert it unchanged, and say nothing.
+ * Decides what a paste does, in the order of "Pasted text" in docs/reference.md. Null means: insert it
+ * unchanged, and say nothing.
  */
 export function placePaste(
   paste: Paste,
