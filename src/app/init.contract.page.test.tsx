@@ -24,7 +24,7 @@ test.each(allPresets)(
         dispatchAnswer('preset', id)
       })
       const line = `${startingPointNameById[id]} ${platform && `--platform ${platform}`}`
-      expect(await printFile(line), line).toBe(page.values())
+      expect(await printFile(line)).toBe(page.values())
     }
   },
 )
