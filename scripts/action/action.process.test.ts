@@ -211,10 +211,10 @@ test.each([
   { comment: 'was updated after the label', text: current, time: afterLabel },
   { comment: 'is by a person', text: current, user: { type: 'User', login: 'ada' } },
   { comment: 'is by another app', text: current, user: { type: 'Bot', login: 'other[bot]' } },
-])('the label is refused if the comment $comment', ({ text, user, time }) => {
+])('the label is rejected if the comment $comment', ({ text, user, time }) => {
   expect(runPlanStep(labelRemoval(text, user, time))).toEqual({
     code: 1,
-    verdict: expect.stringContaining('The label was refused'),
+    verdict: expect.stringContaining('The label was rejected'),
     plan: expect.stringContaining('Removed'),
   })
 })

@@ -86,7 +86,7 @@ describe() {
   elif [ "$code" = 1 ] && is_label_added && comment --was-shown; then
     code=0 verdict=$acceptance
   elif [ "$code" = 1 ] && is_label_added; then
-    verdict='**The label was refused**, because no comment was found that showed this plan when the label was added.'
+    verdict='**The label was rejected**, because no comment was found that showed this plan when the label was added.'
     verdict+=" To accept the plan for commit $EVENT_COMMIT, remove the label $(format_code "$ACCEPT_LABEL") and add it again."
   elif [ "$code" = 1 ] && [ -n "$ACCEPT_LABEL" ]; then
     verdict="**This change has a harmful or unknown effect.** To accept it for commit $EVENT_COMMIT, add the label"
