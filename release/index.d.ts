@@ -81,6 +81,44 @@ export interface Installation extends Release, WithSingleValues, WithTeam {
   readonly licence?: 'none' | 'free' | 'paid'
 }
 
+export type StartingPoint =
+  | 'highly-available'
+  | 'small'
+  | 'throw-away'
+  | 'ha-with-fewer-pods'
+  | 'large'
+  | 'private-nodes'
+  | 'external-database'
+  | 'external-etcd'
+  | 'existing-volume'
+  | 'standalone'
+  | 'standalone-ha'
+  | 'docker'
+  | 'docker-workers'
+
+export interface NewValues {
+  /** False if a finding is an error. */
+  readonly ok: boolean
+  /** The text of the values file, including any secret that you have set. */
+  readonly values: string
+  /** Errors, warnings, and notes on features that need a licence. */
+  readonly findings: readonly Pick<Finding, 'rule' | 'severity' | 'title' | 'message' | 'path'>[]
+  /** The values that only you know. The file has a comment for each. */
+  readonly valuesToFill: readonly { readonly path: readonly string[]; readonly help: string }[]
+}
+
+/** Creates the values file that the page gives. Whatever is omitted has the page's default. */
+export declare function init(
+  startingPoint?: StartingPoint,
+  options?: Pick<Installation, 'chart' | 'charts' | 'name' | 'namespace' | 'platform'> &
+    WithSingleValues & {
+      readonly store?: 'sqlite' | 'deployed-etcd' | 'embedded-etcd' | 'external-etcd' | 'external-database'
+      /** The number of nodes that may fail. */
+      readonly failures?: 'none' | 'one' | 'two'
+      readonly storageClass?: string
+    },
+): Promise<NewValues>
+
 /** Values that cannot be read, or that Helm would reject. */
 export interface Rejected {
   readonly ok: false

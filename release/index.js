@@ -1,3 +1,3 @@
 import library from './chunks/library.cjs'
 
-export const { diagnose, lint, plan, render, whatif } = library
+export const { diagnose, init, lint, plan, render, whatif } = library

@@ -1,4 +1,4 @@
-"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./cli-common.cjs"),t=require("./whatif.cjs"),n=require("./cli-messages.cjs"),r=require("./config-without-values.cjs"),i=require("./options3.cjs"),a=require("./report2.cjs"),o=require("./team-options.cjs");var s=2,c=0,l=1,u=e.n({usage:`Shows what still works when a pod, node, zone, volume or the host API server fails, for how long, and what to do.
+"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./cli-common.cjs"),t=require("./whatif.cjs"),n=require("./cli-messages.cjs"),r=require("./config-without-values.cjs"),i=require("./options4.cjs"),a=require("./report2.cjs"),o=require("./team-options.cjs");var s=2,c=0,l=1,u=e.n({usage:`Shows what still works when a pod, node, zone, volume or the host API server fails, for how long, and what to do.
 
 Usage: vcluster-wizard whatif [options]
        vcluster-wizard whatif --batch < lines > answers`,options:i.n,details:`Without --nodes, there are as many nodes as the pods need. Placement and times were measured with the scheduler and
