@@ -68,7 +68,10 @@ test('lint of a plain values file loads none of the parts for other inputs', () 
 })
 
 test('a part is loaded when the input needs it', () => {
-  writeFileSync(join(folder, 'Chart.yaml'), 'apiVersion: v2\nname: ours\nversion: 1.0.0\n')
+  writeFileSync(
+    join(folder, 'Chart.yaml'),
+    'apiVersion: v2\nname: ours\nversion: 1.0.0\ndependencies: [{name: vcluster, version: 0.36.1}]\n',
+  )
   expect(partsLoadedFor(plain)).toEqual(['repositories'])
 })
 
