@@ -36,6 +36,8 @@ runs:
         CHART: ${{ inputs.chart }}
         CHARTS: ${{ inputs.charts }}
         FAIL_ON: ${{ inputs.fail-on }}
+        COMMENT: ${{ inputs.comment }}
+        EVENT_NAME: ${{ github.event_name }}
         EVENT_COMMIT: ${{ github.event.pull_request.head.sha }}
         EVENT_BASE: ${{ github.event.pull_request.base.sha }}
       # The matcher turns the lines of lint into annotations.
@@ -43,14 +45,14 @@ runs:
         echo "::add-matcher::$GITHUB_ACTION_PATH/.github/lint-matcher.json"
         bash "$GITHUB_ACTION_PATH/scripts/action/action.sh" lint
     - name: Plan and render
-      if: always() && (github.event_name == 'pull_request' || github.event_name == 'pull_request_target') && inputs.comment == 'true'
+      # pull_request_target would give the files of a fork to a step with a token that can write.
+      if: always() && github.event_name == 'pull_request' && inputs.comment == 'true'
       shell: bash
       env:
         FILES: ${{ inputs.files }}
         CHART: ${{ inputs.chart }}
         CHARTS: ${{ inputs.charts }}
         ACCEPT_LABEL: ${{ inputs.accept-label }}
-        EVENT_NAME: ${{ github.event_name }}
         EVENT_TYPE: ${{ github.event.action }}
         EVENT_LABEL: ${{ github.event.label.name }}
         EVENT_SENDER: ${{ github.event.sender.login }}

@@ -208,6 +208,7 @@ function labelRemoval(text: string, user = workflowUser, time: string = beforeLa
 test.each([
   { comment: 'shows another commit', text: earlier },
   { comment: 'has no verdict', text: `### 1 of 1 virtual clusters are affected\n\n${current}` },
+  { comment: 'has no hash, and shows another plan', text: `${current}\n\n### 1 of 99 virtual clusters` },
   { comment: 'was updated after the label', text: current, time: afterLabel },
   { comment: 'is by a person', text: current, user: { type: 'User', login: 'ada' } },
   { comment: 'is by another app', text: current, user: { type: 'Bot', login: 'other[bot]' } },
@@ -222,6 +223,21 @@ test.each([
 test('the label accepts the commit in a comment of 1.7.0, also in a re-run', () => {
   const labeled = labelRemoval(current)
   expect([labeled, labeled].map((event) => runPlanStep(event).code)).toEqual([0, 0])
+})
+
+test('the label does not accept the other plan that a new base branch gives the same commit', () => {
+  commit({ 'shop/prod.yaml': writeHelmRelease().replace(/namespace: \S+/, 'namespace: prod') })
+  const baseWithProd = git('rev-parse', 'HEAD')
+  commit({ 'shop/prod.yaml': null })
+  const { labeled } = openPullRequest(null)
+  expect(runPlanStep({ ...labeled, 'github.event.action': 'opened' }).plan).not.toContain('prod')
+
+  git('reset', '--quiet', 'HEAD^2')
+  expect(runPlanStep(checkOutPullRequest(baseWithProd))).toEqual({
+    code: 1,
+    verdict: expect.stringContaining('The label was rejected'),
+    plan: expect.stringContaining('prod'),
+  })
 })
 
 test('a refused label stays refused in a re-run, and accepts when it is added again', () => {

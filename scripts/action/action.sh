@@ -26,7 +26,33 @@ find_base() {
   fi
 } 2> /dev/null
 
+# Whether HEAD of the repository around this path is the commit of the event, or descends from it.
+has_event_commit() {
+  local folder=$1 oldest
+  until [ -d "$folder" ]; do folder=$(dirname -- "$folder"); done
+  git -C "$folder" merge-base --is-ancestor "$EVENT_COMMIT" HEAD && return
+  # The oldest commits of a shallow history still name their parents, in the lines above their message.
+  for oldest in $(git -C "$folder" rev-list --max-parents=0 HEAD); do
+    git -C "$folder" cat-file -p "$oldest" | sed '/^$/,$d' | grep -xF "parent $EVENT_COMMIT" && return
+  done
+  return 1
+} > /dev/null 2>&1
+
+# By default, that event checks out the default branch, with which a broken pull request would pass.
+check_target_checkout() {
+  local path
+  for path in "${files[@]:-.}"; do
+    has_event_commit "$path" && continue
+    echo "::error::The pull request was not checked, because \"files\" is not in a checkout of its commit $EVENT_COMMIT." \
+      'Use the event "pull_request", or check out that commit with "ref".'
+    exit 2
+  done
+  [ "$COMMENT" = false ] ||
+    echo '::warning::No plan was made: with "pull_request_target", only lint runs. To plan the change, use the event "pull_request".'
+}
+
 lint() {
+  [ "$EVENT_NAME" != pull_request_target ] || check_target_checkout
   # xargs reads quotes like a shell, but expands nothing.
   local words options=() option
   words=$(xargs printf '%s\n' <<< "$OPTIONS")
@@ -57,33 +83,35 @@ is_label_added() {
 # Only a backtick or a line break can end a code span of Markdown.
 format_code() { printf '`%s`' "${1//[\`[:cntrl:]]/ }"; }
 
-refuse_plan() {
-  echo "::error::The pull request was not planned. $1"
-  exit 2
-}
+explain_missing_base() {
+  if [ "$(git rev-parse HEAD)" != "$EVENT_COMMIT" ] && git rev-parse HEAD^ > /dev/null && has_event_commit .; then
+    echo "The checkout has later commits than that of the event, $EVENT_COMMIT. Run the action before any step that commits." \
+      'If the commits come from a later push, check out with "fetch-depth: 2" and no "ref".'
+  else
+    echo "Check out its merge commit with \"fetch-depth: 2\" and no \"ref\", or its head commit $EVENT_COMMIT with \"fetch-depth: 0\"."
+  fi
+} 2> /dev/null
 
-comment() { with_token node "$scripts/comment-change.mjs" "$1"; }
+comment() { with_token node "$scripts/comment-change.mjs" "$@"; }
 
-# The verdict comes first, because a long comment loses its end. comment-change.mjs reads its commit back.
+hash_plan() { git hash-object --stdin < "$1"; }
+
+# The verdict comes first, because a long comment loses its end. comment-change.mjs reads its commit and hash back.
 format_report() {
-  [ -z "$1" ] || printf '%s\n\n' "$1"
+  [ -z "$1" ] || printf '%s <!-- plan %s -->\n\n' "$1" "$(hash_plan "$2")"
   cat "$2"
 }
 
 describe() {
   local plan=$RUNNER_TEMP/plan.md change=$RUNNER_TEMP/change.md base code=0 verdict= comment_code=0 cannot_comment=3
-  # That event would give the files of a fork to a step with a token that can write.
-  [ "$EVENT_NAME" != pull_request_target ] ||
-    refuse_plan 'Use the event "pull_request", and check out with "fetch-depth: 2" and no "ref". To run only lint, set "comment: false".'
-  base=$(find_base) ||
-    refuse_plan "Check out its merge commit with \"fetch-depth: 2\" and no \"ref\", or its head commit $EVENT_COMMIT with \"fetch-depth: 0\"."
+  base=$(find_base) || { echo "::error::The pull request was not planned. $(explain_missing_base)" && exit 2; }
   CHANGE_BASE=$base bash "$scripts/../describe-change.sh" "${files[@]}" > "$plan" || code=$?
   # A failure without a plan proves nothing about the change.
   [ "$code" = 0 ] || [ -s "$plan" ] || return "$code"
   local acceptance="**Accepted** by $(format_code "$EVENT_SENDER") for commit $EVENT_COMMIT. A later push needs a new acceptance."
   if [ "$code" -gt 1 ]; then
     verdict='**A comparison could not run**, so this plan is incomplete and cannot be accepted.'
-  elif [ "$code" = 1 ] && is_label_added && comment --was-shown; then
+  elif [ "$code" = 1 ] && is_label_added && comment --was-shown "$plan" "$(hash_plan "$plan")"; then
     code=0 verdict=$acceptance
   elif [ "$code" = 1 ] && is_label_added; then
     verdict='**The label was rejected**, because no comment was found that showed this plan when the label was added.'
