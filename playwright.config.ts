@@ -1,6 +1,5 @@
 import { defineConfig, type LaunchOptions } from '@playwright/test'
 import { fullBrowser, installedBrowser } from './scripts/test/tools/find-browser.ts'
-import { isExhaustive } from './src/testing/test-depth.setup.ts'
 
 /** The site is tested under a sub-path, as GitHub Pages serves it. */
 const base = '/vcluster-wizard/'
@@ -31,12 +30,12 @@ const launch = (executablePath: string | null): { launchOptions: LaunchOptions }
  */
 const networkTests = /@network/
 
-/** Skipped except in the exhaustive tier, because it needs the output of `npm run package`. */
-const exhaustiveOnly = isExhaustive ? [] : ['package.spec.ts']
+/** `package.spec.ts` needs the output of `npm run package`, whose folder `PACKAGE` names. */
+const ignoredFiles = process.env['PACKAGE'] ? [] : ['package.spec.ts']
 
 export default defineConfig({
   testDir: 'e2e',
-  testIgnore: exhaustiveOnly,
+  testIgnore: ignoredFiles,
   fullyParallel: true,
   // The default is half of the cores.
   workers: '100%',

@@ -7,7 +7,7 @@ import { blankOwnerFiles, serveFolder } from './serve-folder.ts'
 import { spawn, spawnSync } from '../src/testing/child-process.setup.ts'
 
 /** Directory where `npm run package` created the zip. */
-const made = process.env['PACKAGE'] ?? '.tmp/package'
+const made = process.env['PACKAGE'] ?? ''
 
 /** Extracts the zip and returns the directory of the site. */
 function unpack(to: string): string {

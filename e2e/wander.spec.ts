@@ -2,10 +2,11 @@ import fc from 'fast-check'
 import { test } from './page.ts'
 import { type Visit, walks } from './wander/actions.ts'
 import { wander } from './wander/visitor.ts'
-import { seed } from '../src/testing/test-depth.setup.ts'
+import { isExhaustive, seed } from '../src/testing/test-depth.setup.ts'
 
 // After any sequence of actions: nothing moves while someone types, a control keeps its kind, Tab goes to the
-// next field, and nothing overlaps. `SEED=7 npm run test:browser -- wander` tries other sequences.
+// next field, and nothing overlaps. `TEST_DEPTH=full SEED=7 npm run test:browser -- wander` tries random
+// sequences.
 
 const screens = [
   { width: 1440, height: 900 },
@@ -37,7 +38,7 @@ test('the laws hold in the sequences that once broke them', async ({ wizard, pag
   await wander(wizard, known)
 })
 
-for (const screen of screens) {
+for (const screen of isExhaustive ? screens : []) {
   // A browser is too slow for shrinking. The report names each action instead.
   const sampled = fc.sample(walks(5, 6), {
     seed: seed + screen.width,

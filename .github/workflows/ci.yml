@@ -18,7 +18,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -35,11 +35,10 @@ jobs:
       - run: npm ci
       - run: npm test
       - run: bash scripts/test/tools/install-other-browsers.sh
-      - run: npm run test:exhaustive -- --ci
       - run: PROMTOOL=$(bash scripts/test/tools/get-promtool.sh) npm run test:alerts
       - run: |
           helm=$(bash scripts/workflows/get-helm.sh)
-          HELM=$helm npm run test:unit -- scripts/generate/charts
+          HELM=$helm npm run test:ci
   # main is audited by weekly.yml.
   audit:
     if: github.event_name == 'pull_request'

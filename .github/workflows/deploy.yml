@@ -17,7 +17,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
     permissions:
       contents: read
       statuses: write
@@ -40,7 +40,9 @@ jobs:
         run: npm ci
       - if: steps.earlier.outputs.passed != 'true'
         run: npm test
-      # `npm test` leaves out the tests of the whole page.
+      - if: steps.earlier.outputs.passed != 'true'
+        run: npm run test:rest
+      # Both leave out the tests of the whole page.
       - if: steps.earlier.outputs.passed != 'true'
         run: npm run test:unit -- --project=page
       - if: steps.earlier.outputs.passed != 'true'

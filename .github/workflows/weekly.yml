@@ -11,7 +11,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 240
     # Other generated cases every week. To repeat a failure, set SEED to the number of the run.
     env:
       SEED: ${{ github.run_number }}
@@ -54,6 +54,7 @@ jobs:
           done
           exit 1
       - run: npm test
+      - run: npm run test:rest
   drills:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

@@ -10,6 +10,7 @@ import { serveFiles } from './rehearsal/serve-files.ts'
 const npm = `#!/bin/sh
 case $* in
   test) exit "\${TEST_EXIT:-0}" ;;
+  'run test:rest') exit "\${REST_EXIT:-0}" ;;
   *--project=page) exit "\${PAGE_EXIT:-0}" ;;
   'run build') mkdir -p dist/charts && echo [] > dist/charts/index.json ;;
   'run build:release') mkdir -p release && touch release/built && eval "$MEANWHILE" ;;
@@ -77,6 +78,7 @@ test('the daily run publishes the release commit of a tested push without testin
 
 test.each([
   { tests: 'npm test', env: { TEST_EXIT: '1' } },
+  { tests: 'test:rest', env: { REST_EXIT: '1' } },
   { tests: 'the tests of the page', env: { PAGE_EXIT: '1' } },
 ])('neither a push nor the daily run publishes a commit that fails $tests', async ({ env }) => {
   for (const event of ['push', 'schedule'])

@@ -16,12 +16,13 @@ import { visitSite } from './rehearsal/visit-site.ts'
 /**
  * `npm run test:workflows`: rehearses the first days of a repository on GitHub, with the last commit.
  *
- *   --skip-tests   leaves out the test commands of the workflows
+ *   --with-tests   also runs the test commands of the workflows
+ *   --skip-tests   leaves them out, which is the default
  *   --site FOLDER  keeps the site of the first deployment
  */
 
 const { values: options } = parseArgs({
-  options: { 'skip-tests': { type: 'boolean', default: false }, site: { type: 'string' } },
+  options: { 'with-tests': { type: 'boolean' }, 'skip-tests': { type: 'boolean' }, site: { type: 'string' } },
 })
 if (options.site && existsSync(options.site) && readdirSync(options.site).length > 0)
   throw new Error(`${options.site} is not empty`)
@@ -37,7 +38,7 @@ const path = (process.env['PATH'] ?? '')
   .filter((item) => !item.endsWith('node_modules/.bin'))
 const stage: Stage = {
   folder,
-  skipsTests: options['skip-tests'],
+  skipsTests: options['skip-tests'] ?? !options['with-tests'],
   variables: {
     'vars.KEEP_CHARTS': '',
     'vars.CHART_REPOSITORY': `${address}/repository`,

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Records or reads, as a commit status on GitHub, that HEAD has passed `npm test` and the tests of the page.
+# Records or reads, as a commit status on GitHub, that HEAD has passed the job `test` of deploy.yml.
 # If GitHub does not answer, the commit is only tested once more.
 set -euo pipefail
 commit=$(git rev-parse HEAD)

@@ -26,3 +26,12 @@ test('a step that exits with 77 is skipped, and neither passes nor fails', async
 
 test('an endless loop is stopped, and fails', async () =>
   expect(await failures([step('loop', 'for (;;);', { count })], 100)).toEqual({ loop: 1 }))
+
+test('the output names the steps that are still running', async () => {
+  using log = vi.spyOn(console, 'log').mockReturnValue()
+  await runSteps([step('build', ''), step('journeys', '', { after: ['build'] })], 50_000)
+  expect(log.mock.calls.flat().filter((line) => line.startsWith('Waiting'))).toEqual([
+    expect.stringMatching(/^Waiting for build \(\d+ s\); 0 of 2 steps/),
+    expect.stringMatching(/^Waiting for journeys \(\d+ s\); 1 of 2 steps/),
+  ])
+})

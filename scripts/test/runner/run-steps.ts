@@ -26,6 +26,10 @@ export const skippedStatus = 77
 
 export const cores = availableParallelism()
 
+const progressIntervalMs = 30_000
+
+const formatSecondsSince = (start: number): string => `${((performance.now() - start) / 1000).toFixed(0)} s`
+
 /**
  * No test runner can interrupt an endless loop in its own thread, so each step has a time limit as a whole.
  */
@@ -40,8 +44,7 @@ async function run(step: Step, timeout: number): Promise<Tally> {
     if (child.killed) for (const stream of child.stdio) stream?.destroy()
   })
   const status = await new Promise((resolve) => child.on('close', resolve))
-  const seconds = ((performance.now() - start) / 1000).toFixed(0)
-  const title = `== ${step.name}: ${child.killed ? 'stopped after ' : ''}${seconds} s`
+  const title = `== ${step.name}: ${child.killed ? 'stopped after ' : ''}${formatSecondsSince(start)}`
   console.log(`\n${title}\n${Buffer.concat(printed).toString()}`.trimEnd())
   if (child.killed) return { passed: 0, failed: 1 }
   if (status === skippedStatus) return { passed: 0, failed: 0, skipped: 1 }
@@ -50,26 +53,35 @@ async function run(step: Step, timeout: number): Promise<Tally> {
 }
 
 /**
- * Runs the steps in order, as many at a time as there are cores. `timeout` is the limit for each, in
- * milliseconds.
+ * Runs the steps in order, as many at a time as there are cores, and says which ones it is waiting for.
+ * `timeout` is the limit for each, in milliseconds.
  */
 export async function runSteps(steps: readonly Step[], timeout: number): Promise<ReadonlyMap<string, Tally>> {
   const tallies = new Map<string, Tally>()
   const waiting = [...steps]
-  const running = new Set<Promise<void>>()
+  const running = new Map<Step, { readonly job: Promise<void>; readonly start: number }>()
   const canStart = ({ after = [], alone }: Step): boolean =>
     after.every((name) => tallies.has(name)) && running.size < (alone ? 1 : Math.max(2, cores))
+  function printProgress(): void {
+    const names = [...running].map(([{ name }, { start }]) => `${name} (${formatSecondsSince(start)})`)
+    console.log(`Waiting for ${names.join(', ')}; ${tallies.size} of ${steps.length} steps are done.`)
+  }
+  const progress = setInterval(printProgress, progressIntervalMs)
   while (waiting.length > 0 || running.size > 0) {
     const next = waiting.findIndex(canStart)
     const [step] = next < 0 ? [] : waiting.splice(next, 1)
     if (step) {
-      const job: Promise<void> = run(step, timeout).then((tally) => {
+      const job = run(step, timeout).then((tally) => {
         tallies.set(step.name, tally)
-        running.delete(job)
+        running.delete(step)
       })
-      running.add(job)
+      running.set(step, { job, start: performance.now() })
       if (step.alone) await job
-    } else await Promise.race(running)
+    } else {
+      printProgress()
+      await Promise.race([...running.values()].map(({ job }) => job))
+    }
   }
+  clearInterval(progress)
   return tallies
 }

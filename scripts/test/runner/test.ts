@@ -6,18 +6,21 @@ import { affectedTests, changedFiles } from './affected-tests.ts'
 import { readSources } from './imports.ts'
 import { findPromtool, isAboutAlerts } from './promtool.ts'
 import { cores, runSteps, type Step, type Tally } from './run-steps.ts'
-import { isTest, laterTestsInCi, usualTests } from './tiers.ts'
+import { isTest, listTests } from './tiers.ts'
 import { tallyUnitReport } from './unit-report.ts'
 
 /**
- * Runs one of the three tiers of checks; docs/testing.md describes them. The last line is
+ * Runs one of the tiers of checks; docs/testing.md describes them. The last line is
  * `N passed, N failed`, where a check without separate cases, such as the linter, counts as one. If a
  * step or test lacks a program, `, N skipped` follows.
  */
 
 const flag = { type: 'boolean' } as const
-const { values: options } = parseArgs({ options: { quick: flag, exhaustive: flag, nightly: flag, ci: flag } })
-const isExhaustive = options.exhaustive ?? options.nightly ?? options.ci ?? false
+const { values: options } = parseArgs({
+  options: { quick: flag, rest: flag, ci: flag, exhaustive: flag, nightly: flag },
+})
+// `test:exhaustive -- --ci` is the same as `test:ci`.
+const isExhaustive = !options.ci && (options.exhaustive ?? options.nightly ?? false)
 
 const bin = (name: string, script: string): string => `node_modules/${name}/${script}`
 const script = (...args: readonly string[]): readonly string[] => ['--import=tsx', ...args]
@@ -27,8 +30,9 @@ const report = (name: string): unknown =>
   existsSync(`.tmp/${name}.json`) ? JSON.parse(readFileSync(`.tmp/${name}.json`, 'utf8')) : {}
 
 const [build, browser] = ['production build', 'installed browser']
+const packageFolder = '.tmp/package'
 
-const vitest = (files: readonly string[], workers = cores): Step => ({
+const vitest = (files: readonly string[]): Step => ({
   name: 'unit tests',
   command: [
     bin('vitest', 'vitest.mjs'),
@@ -36,7 +40,7 @@ const vitest = (files: readonly string[], workers = cores): Step => ({
     '--reporter=minimal',
     '--reporter=json',
     '--outputFile.json=.tmp/unit.json',
-    `--maxWorkers=${workers}`,
+    `--maxWorkers=${cores}`,
     ...files,
   ],
   count: () => tallyUnitReport(report('unit') as Partial<JsonTestResults>),
@@ -46,20 +50,16 @@ const playwright = (...args: readonly string[]): Step => ({
   name: 'browser tests',
   command: [bin('@playwright/test', 'cli.js'), 'test', ...args],
   after: [build, browser],
-  // A dozen journeys can use the core that the last test files leave idle.
-  alone: isExhaustive,
   count() {
     const { stats } = report('playwright') as { stats?: { expected: number; unexpected: number } }
     return { passed: stats?.expected ?? 0, failed: stats?.unexpected ?? 0 }
   },
 })
 
-const types: readonly Step[] = ['src/core', 'src/sw', 'tsconfig.json', 'tsconfig.node.json'].map(
-  (project) => ({
-    name: `types of ${project}`,
-    command: [bin('typescript', 'bin/tsc'), '--singleThreaded', '-p', project],
-  }),
-)
+const types: readonly Step[] = ['src/core', 'src/sw', 'src', 'tsconfig.json'].map((project) => ({
+  name: `types of ${project}`,
+  command: [bin('typescript', 'bin/tsc'), '--singleThreaded', '-p', project],
+}))
 
 const style = (paths: readonly string[]): readonly Step[] => [
   { name: 'lint', command: [bin('oxlint', 'bin/oxlint'), '--type-aware', '--max-warnings=0', ...paths] },
@@ -69,38 +69,39 @@ const style = (paths: readonly string[]): readonly Step[] => [
 const site: readonly Step[] = [
   { name: browser, command: script('scripts/test/tools/install-browser.ts') },
   { name: build, command: [bin('vite', 'bin/vite.js'), 'build', '--logLevel', 'warn'] },
-  { name: 'size budget', command: script('scripts/bench/size.ts'), after: [build] },
 ]
+const size: Step = { name: 'size budget', command: script('scripts/bench/size.ts'), after: [build] }
 
 const configs = ['vite.config.ts', 'vite.cli.config.ts', 'vitest.config.ts', 'playwright.config.ts']
-const ofSources = [...types, ...style(['src', 'scripts', 'e2e', ...configs])]
+const allStyle = style(['src', 'scripts', 'e2e', ...configs])
 const unused: Step = { name: 'unused code and packages', command: [bin('knip', 'bin/knip.js')] }
 
-const exhaustive: readonly Step[] = [
+const ofRelease: readonly Step[] = [
   unused,
-  {
-    name: 'fuzzing',
-    command: script(
-      'scripts/test/fuzz.ts',
-      '--runs',
-      options.ci ? '50' : '250',
-      '--seed',
-      process.env['SEED'] ?? '1',
-    ),
-  },
-  { name: 'growth of work', command: script('scripts/bench/check-growth.ts') },
   { name: 'licences of shipped packages', command: script('scripts/check/licences.ts') },
   {
     name: 'release package',
-    command: script('scripts/build/package.ts', '--site', 'dist', '.tmp/package'),
+    command: script('scripts/build/package.ts', '--site', 'dist', packageFolder),
     after: [build],
   },
+]
+
+const inAllBrowsers = (...args: readonly string[]): readonly Step[] => [
+  { name: 'Firefox and WebKit', command: script('e2e/other-browsers.ts'), alone: true },
+  { ...playwright(...args), alone: true },
+]
+
+const onlyExhaustive: readonly Step[] = [
+  {
+    name: 'fuzzing',
+    command: script('scripts/test/fuzz.ts', '--runs', '250', '--seed', process.env['SEED'] ?? '1'),
+  },
+  { name: 'growth of work', command: script('scripts/bench/check-growth.ts') },
   {
     name: 'reproducible build',
     command: script('scripts/check/reproducible.ts', '--site', 'dist'),
     after: [build],
   },
-  { name: 'Firefox and WebKit', command: script('e2e/other-browsers.ts'), alone: true },
 ]
 
 const sources = readSources()
@@ -117,7 +118,7 @@ function alerts(): readonly Step[] {
 }
 
 /** Page tests replace Monaco with plain text, so only a browser runs the editor. */
-const editorJourneys = [...site, playwright('editor.spec', '--grep=@journey')]
+const editorJourneys = [...site, size, playwright('editor.spec', '--grep=@journey')]
 
 function ofChange(changed: readonly string[]): readonly Step[] {
   const code = changed.filter(
@@ -142,25 +143,29 @@ function ofChange(changed: readonly string[]): readonly Step[] {
 }
 
 function stepsToRun(): readonly Step[] {
-  // CI has just run `npm test`.
-  if (options.ci)
-    return [vitest(laterTestsInCi(sources)), ...site, ...exhaustive, playwright('--grep-invert=@journey')]
-  if (isExhaustive) return [vitest([]), ...site, ...ofSources, ...exhaustive, playwright()]
   if (options.quick && existsSync('.git')) return ofChange(changedFiles())
-  // The other steps keep one core busy, and each further worker would compile all the code again.
-  const workers = Math.max(1, cores - 1)
-  return [vitest(usualTests(sources), workers), ...ofSources, ...site, playwright('--grep=@journey')]
+  if (options.rest) return [vitest(listTests(sources, 'rest')), ...allStyle]
+  if (options.ci) {
+    const tests = vitest(listTests(sources, 'rest', 'slow'))
+    return [tests, ...allStyle, ...site, ...ofRelease, ...inAllBrowsers('--grep-invert=@journey')]
+  }
+  const checks = [...site, size, ...types]
+  if (isExhaustive)
+    return [vitest([]), ...checks, ...allStyle, ...ofRelease, ...onlyExhaustive, ...inAllBrowsers()]
+  return [vitest(listTests(sources, 'main')), ...checks, playwright('--grep=@journey')]
 }
 
 rmSync('.tmp', { recursive: true, force: true })
 mkdirSync('.tmp')
 process.env['TEST_DEPTH'] = isExhaustive ? 'full' : 'normal'
+process.env['PACKAGE'] = packageFolder
 // Also for the build, which prerenders the verdict of its day.
 Object.assign(process.env, buildClockEnv())
 // The type checker and the linter are Go programs, which otherwise spend a quarter of their time collecting
 // garbage.
 process.env['GOGC'] = '400'
-const tallies = await runSteps(stepsToRun(), (isExhaustive ? 60 : 20) * 60_000)
+const minutesPerStep = isExhaustive ? 150 : 45
+const tallies = await runSteps(stepsToRun(), minutesPerStep * 60_000)
 for (const note of notes) console.log(note)
 for (const [name, tally] of tallies) if (tally.skipped) console.log(`SKIPPED ${name}: ${tally.skipped}`)
 // A step's own output may be far above, or cut off by a CI service.

@@ -3,8 +3,13 @@ import { compileGlob } from './paths.ts'
 
 export const isTest = (path: string): boolean => /\.test\.tsx?$/.test(path)
 
-/** `npm test` leaves these to CI. `npm run check` still runs those that a change affects. */
-const laterTests = [
+/**
+ * `npm test` runs `main`, `test:rest` runs `rest`, and `test:ci` both `rest` and `slow`. `npm run check` runs
+ * the files that a change affects, of any tier.
+ */
+export type Tier = 'main' | 'rest' | 'slow'
+
+const slowTests = [
   // The whole page, and the built command line.
   '**/*.{page,process}.test.*',
   // Every answer of the form, or long walks through it.
@@ -26,14 +31,13 @@ const laterTests = [
   'scripts/{build,test/drills,test/tools}/**',
 ].map(compileGlob)
 
-const isLater = (path: string): boolean => laterTests.some((pattern) => pattern.test(path))
+/** The parts that are only maintained, and the command line. */
+const restTests = compileGlob('src/{cli,diagnosis,import,operate,repositories}/**')
 
-/** The files of `npm test`. */
-export const usualTests = (sources: Sources): readonly string[] =>
-  [...sources.keys()].filter((path) => isTest(path) && !isLater(path))
+function findTier(path: string): Tier {
+  if (slowTests.some((pattern) => pattern.test(path))) return 'slow'
+  return restTests.test(path) ? 'rest' : 'main'
+}
 
-/** The files that `npm test` leaves out, or of which it runs only a sample. */
-export const laterTestsInCi = (sources: Sources): readonly string[] =>
-  [...sources].flatMap(([path, text]) =>
-    isTest(path) && (isLater(path) || text.includes('test-depth.setup.ts')) ? path : [],
-  )
+export const listTests = (sources: Sources, ...tiers: readonly Tier[]): readonly string[] =>
+  [...sources.keys()].filter((path) => isTest(path) && tiers.includes(findTier(path)))

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the browsers that `npm run test:exhaustive` uses if it finds them, on Debian and Ubuntu: the full Chromium beside its headless shell, WebKit, and the
+# Installs the browsers that `test:ci` and `test:exhaustive` use if they find them, on Debian and Ubuntu: the full Chromium beside its headless shell, WebKit, and the
 # oldest supported Firefox if there is micromamba.
 set -eu
 cd "$(dirname "$0")/../../.."

@@ -1,7 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
 import { fluxKustomization } from '../../repositories/trace/find-clusters.fixture.ts'
 import { tryRun } from '../try-run.fixture.ts'
-import { isExhaustive } from '../../testing/test-depth.setup.ts'
 
 const claim = (size: string): string =>
   `controlPlane: {statefulSet: {persistence: {volumeClaim: {size: ${size}}}}}`
@@ -256,7 +255,7 @@ describe('plan', () => {
     expect(out).not.toContain('Nothing restarts')
   })
 
-  it.runIf(isExhaustive)('keeps comments short enough for GitHub', async () => {
+  it('keeps comments short enough for GitHub', async () => {
     const labels = Array.from({ length: 3000 }, (_, index) => `label-${index}: "a long value of this label"`)
     const files = { a: '', b: `controlPlane: {statefulSet: {labels: {${labels.join(', ')}}}}` }
     const { out } = await tryRun(['plan', '--from', 'a', '--to', 'b', '-o', 'markdown'], files)

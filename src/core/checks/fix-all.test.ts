@@ -14,7 +14,7 @@ import type { Finding } from './engine/rule.ts'
 import { getAtPath, isPathPrefix } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
 import { listScalars } from '../text/values/list-scalars.ts'
-import { endsOf, sampleOf, isExhaustive } from '../../testing/test-depth.setup.ts'
+import { endsOf, sampleOf } from '../../testing/test-depth.setup.ts'
 import { withPreset } from '../../wizard/steps/start/switch-preset.ts'
 
 const letters = (value: Json | undefined): string =>
@@ -168,7 +168,7 @@ test.each(['0.24', '0.30', '0.36'])(
   },
 )
 
-test.runIf(isExhaustive)('a mistake that is repeated hundreds of times is fixed everywhere', async () => {
+test('a mistake that is repeated hundreds of times is fixed everywhere', async () => {
   const version = await loadChartOfMinor('0.36')
   if (!version) throw new Error('no such version')
   const env = Array.from({ length: 300 }, (_, index) => ({ name: `A${index}`, value: index }))

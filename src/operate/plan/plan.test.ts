@@ -12,7 +12,7 @@ import { commandsIn, withoutGuard } from '../runbook/stores/stand-ins.fixture.ts
 import { collectAddedFindings } from './findings.ts'
 import { blocksOfStep, planBetween } from './plan-between.fixture.ts'
 import type { Plan, PlanStep } from './plan.ts'
-import { endsOf, isExhaustive, sampleOf } from '../../testing/test-depth.setup.ts'
+import { endsOf, sampleOf } from '../../testing/test-depth.setup.ts'
 
 const ids = ({ steps }: Plan): readonly string[] => steps.map(({ id }) => id)
 const upgrades = (first: number, last: number): readonly string[] =>
@@ -72,7 +72,7 @@ test('an upgrade over several minor versions has a step for each, and what it ne
 })
 
 // Settings that a later chart removed without a successor, and the Kubernetes versions of their time.
-it.runIf(isExhaustive).each([
+it.each([
   ['0.24', { 'experimental.reuseNamespace': true }],
   ['0.24', { 'controlPlane.distro.k3s.enabled': true, 'controlPlane.distro.k3s.image.tag': 'v1.31.5-k3s1' }],
   ['0.27', { 'experimental.syncSettings.targetNamespace': 'x' }],

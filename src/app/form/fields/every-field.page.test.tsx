@@ -7,7 +7,6 @@ import { generateStartingPointFile } from '../../../wizard/steps/start/write.ts'
 import { dispatchEdit, undo } from '../../base/state/dispatch.ts'
 import { getWizardState } from '../../base/state/store.ts'
 import { openPage } from '../../page.fixture.tsx'
-import { isExhaustive } from '../../../testing/test-depth.setup.ts'
 
 // Queries by role and key-by-key typing would take minutes for all fields.
 type Input = HTMLInputElement | HTMLTextAreaElement
@@ -141,7 +140,13 @@ describe('every field of every step', () => {
     return typed.length
   }
 
-  test.runIf(isExhaustive).each(Object.entries(configs))(
+  test('loses nothing that is typed in Persistence', async () => {
+    await openPage({ at: 'persistence' })
+    await reveal(0)
+    expect(await check('persistence', 'distro', 0)).toBeGreaterThan(0)
+  })
+
+  test.each(Object.entries(configs))(
     'loses nothing that is typed, with %s',
     async (_, config) => {
       await openPage({ config })
@@ -155,12 +160,6 @@ describe('every field of every step', () => {
     },
     120_000,
   )
-
-  test.skipIf(isExhaustive)('loses nothing that is typed in Persistence', async () => {
-    await openPage({ at: 'persistence' })
-    await reveal(0)
-    expect(await check('persistence', 'distro', 0)).toBeGreaterThan(0)
-  })
 })
 
 const isCounted = (): boolean => document.body.textContent.includes('1 value to correct')

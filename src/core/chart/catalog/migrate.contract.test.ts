@@ -17,7 +17,6 @@ import { findChartSetting, listSchemaKeys, supportsSetting } from './fields.ts'
 import { migrateValues } from './migrate.ts'
 import { applyMove } from './moves.ts'
 import { validateValues } from './validate.ts'
-import { isExhaustive } from '../../../testing/test-depth.setup.ts'
 import { listChartSettings } from './list-settings.ts'
 
 const loaded = await Promise.all(chartMinorsNewestFirst.toSorted(compareMinors).map(loadCatalog))
@@ -70,38 +69,36 @@ for (const [first, catalog] of catalogs.entries())
 /** 0.36 rejects these and 0.37 accepts them again, so only an upgrade through 0.36 loses them. */
 const returning = /^(?:sync|rbac)\.\S*volumeSnapshot/i
 
-test.runIf(isExhaustive)(
-  'every setting arrives at a valid place in each later chart, or is named as dropped',
-  () => {
-    const faults: string[] = []
-    const lost = new Set<string>()
-    const unneeded = new Set<string>()
-    for (const { path, values, first } of cases.values()) {
-      let hopped = values
-      for (const catalog of catalogs.slice(first)) {
-        const { values: after, moves, droppedPaths } = migrateValues(values, catalog)
-        hopped = migrateValues(hopped, catalog).values
-        const checks = {
-          valid: isValid(catalog, after),
-          unchanged: after === values || !isValid(catalog, values),
-          accounted: isSameJson(droppedPaths.reduce(unsetAtPath, moves.reduce(applyMove, values)), after),
-          oldPaths: droppedPaths.every((candidate) => getAtPath(values, candidate) !== undefined),
-          sameByHops: isSameJson(hopped, after) || returning.test(formatPath(path)),
-        }
-        for (const [name, holds] of Object.entries(checks))
-          if (!holds) faults.push(`${formatPath(path)} in ${catalog.minor}: not ${name}`)
-        for (const candidate of droppedPaths) lost.add(formatPath(candidate))
-        if (
-          after !== values &&
-          droppedPaths.length === 0 &&
-          moves.every(({ newPaths }) => newPaths.length === 0)
-        )
-          unneeded.add(formatPath(path))
+test('every setting arrives at a valid place in each later chart, or is named as dropped', () => {
+  const faults: string[] = []
+  const lost = new Set<string>()
+  const unneeded = new Set<string>()
+  for (const { path, values, first } of cases.values()) {
+    let hopped = values
+    for (const catalog of catalogs.slice(first)) {
+      const { values: after, moves, droppedPaths } = migrateValues(values, catalog)
+      hopped = migrateValues(hopped, catalog).values
+      const checks = {
+        valid: isValid(catalog, after),
+        unchanged: after === values || !isValid(catalog, values),
+        accounted: isSameJson(droppedPaths.reduce(unsetAtPath, moves.reduce(applyMove, values)), after),
+        oldPaths: droppedPaths.every((candidate) => getAtPath(values, candidate) !== undefined),
+        sameByHops: isSameJson(hopped, after) || returning.test(formatPath(path)),
       }
+      for (const [name, holds] of Object.entries(checks))
+        if (!holds) faults.push(`${formatPath(path)} in ${catalog.minor}: not ${name}`)
+      for (const candidate of droppedPaths) lost.add(formatPath(candidate))
+      if (
+        after !== values &&
+        droppedPaths.length === 0 &&
+        moves.every(({ newPaths }) => newPaths.length === 0)
+      )
+        unneeded.add(formatPath(path))
     }
-    expect(faults).toEqual([])
-    // A new entry here may be a move that is missing from the table.
-    expect([...lost].toSorted()).toMatchInlineSnapshot(`
+  }
+  expect(faults).toEqual([])
+  // A new entry here may be a move that is missing from the table.
+  expect([...lost].toSorted()).toMatchInlineSnapshot(`
     [
       "controlPlane.distro.k0s",
       "controlPlane.distro.k3s",
@@ -137,15 +134,14 @@ test.runIf(isExhaustive)(
       "sync.toHost.volumeSnapshots",
     ]
   `)
-    // These are removed without a warning, so they must have had no effect.
-    expect([...unneeded].toSorted()).toMatchInlineSnapshot(`
+  // These are removed without a warning, so they must have had no effect.
+  expect([...unneeded].toSorted()).toMatchInlineSnapshot(`
     [
       "controlPlane.standalone.syncConfig.enabled",
       "privateNodes.importNodeBinaries",
     ]
   `)
-  },
-)
+})
 
 test.each(catalogs.slice(-1))('the defaults of every older chart are valid in $minor', (newest) => {
   for (const { minor, defaults } of catalogs.slice(0, -1)) {

@@ -4,7 +4,7 @@ import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { type Catalog, chartMinorsNewestFirst } from './catalog.ts'
 import { loadCatalog } from './load-catalog.ts'
 import { validateValues } from './validate.ts'
-import { endsOf, isExhaustive } from '../../../testing/test-depth.setup.ts'
+import { endsOf } from '../../../testing/test-depth.setup.ts'
 
 let catalog: Catalog
 beforeAll(async () => {
@@ -111,7 +111,7 @@ describe('rejects', () => {
     expect(check(target('Not OK'))).toMatchObject([{ message: expect.stringContaining('must match') }])
   })
 
-  it.runIf(isExhaustive)('limits the output for hostile files', () => {
+  it('limits the output for hostile files', () => {
     const many = Object.fromEntries(Array.from({ length: 200_000 }, (_, index) => [`k${index}`, 1]))
     const { length } = check({ sync: many })
     expect(length).toBeGreaterThan(0)

@@ -10,7 +10,6 @@ import { getAtPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { type ChartTexts, around, packedFiles, packed, small } from './charts.fixture.ts'
 import { openChartPackage, extractVclusterSection } from './open-package.ts'
-import { isExhaustive } from '../../../testing/test-depth.setup.ts'
 
 const open = (texts: ChartTexts) => openChartPackage(packedFiles(texts), 0)
 
@@ -84,13 +83,10 @@ describe('a chart that contains vCluster', () => {
 const zeros = (size: number): Uint8Array => gzipSync(new Uint8Array(size), { level: 1 })
 
 describe('invalid or malicious packages', () => {
-  test.runIf(isExhaustive)(
-    'the limit of an archive is exactly 50 MiB, so a bomb is not unpacked',
-    async () => {
-      await expect(openChartPackage(zeros(50 * 1024 ** 2), 0)).rejects.toThrow('no Chart.yaml')
-      await expect(openChartPackage(zeros(50 * 1024 ** 2 + 1), 0)).rejects.toThrow('more than 50 MiB')
-    },
-  )
+  test('the limit of an archive is exactly 50 MiB, so a bomb is not unpacked', async () => {
+    await expect(openChartPackage(zeros(50 * 1024 ** 2), 0)).rejects.toThrow('no Chart.yaml')
+    await expect(openChartPackage(zeros(50 * 1024 ** 2 + 1), 0)).rejects.toThrow('more than 50 MiB')
+  })
 
   test.each<[string, () => Promise<unknown>, string]>([
     ['no archive', () => openChartPackage(new Uint8Array(100), 0), 'gzip'],

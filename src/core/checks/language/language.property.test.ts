@@ -10,7 +10,7 @@ import { listCompletions, findHover, findValuesTextProblems } from './index.ts'
 import { languageOf } from './language.fixture.ts'
 import { indexTextPositions } from '../../text/values/positions.ts'
 import type { EditorChartData } from './typed-setting.ts'
-import { isExhaustive, runsOf } from '../../../testing/test-depth.setup.ts'
+import { runsOf } from '../../../testing/test-depth.setup.ts'
 
 function casesOf(minor: string): readonly RecordedHelmCase[] {
   const file = new URL(`../../chart/corpus/cases/${minor}.jsonl.gz`, import.meta.url)
@@ -128,7 +128,7 @@ it('suggests only keys that keep a text readable and valid', () => {
   expect(taken).toBeGreaterThan(runsOf(50))
 })
 
-it.runIf(isExhaustive)('handles hostile texts', () => {
+it('handles hostile texts', () => {
   const { language } = sampleAt(0)
   const hostile = [
     '- '.repeat(100_000),

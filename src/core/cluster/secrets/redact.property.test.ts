@@ -4,7 +4,7 @@ import { defaultConfig } from '../../config.ts'
 import { parseYamlSyntaxTree } from '../../text/values/syntax/read-nodes.ts'
 import { anyMarkedText, anyMarkedValues, anyMarkedYaml, secretMark } from './marked-secret.arbitrary.ts'
 import { redact, redactConfig, redactText } from './redact.ts'
-import { runsOf, isExhaustive } from '../../../testing/test-depth.setup.ts'
+import { runsOf } from '../../../testing/test-depth.setup.ts'
 
 const runs = { numRuns: runsOf(3000) }
 const slow = { timeout: 60_000 }
@@ -58,30 +58,28 @@ test('no secret survives in a config', slow, () => {
 })
 
 // Quadratic work on texts of this length takes minutes.
-test
-  .runIf(isExhaustive)
-  .each([
-    '# token: a\n',
-    'a: {',
-    '"token":"',
-    'token ',
-    'token=/',
-    'token=$(',
-    'token:',
-    '+a: b\n',
-    '# ',
-    'a://b:',
-    '{{ ',
-    '- *a\n',
-    'a:@',
-    'host=a;',
-    'user=a ',
-    '?a=b&',
-    " 'a",
-    'a',
-    'a:1,',
-    ' ',
-  ])('a long text of %j takes little time', { timeout: 20_000 }, (piece) => {
+test.each([
+  '# token: a\n',
+  'a: {',
+  '"token":"',
+  'token ',
+  'token=/',
+  'token=$(',
+  'token:',
+  '+a: b\n',
+  '# ',
+  'a://b:',
+  '{{ ',
+  '- *a\n',
+  'a:@',
+  'host=a;',
+  'user=a ',
+  '?a=b&',
+  " 'a",
+  'a',
+  'a:1,',
+  ' ',
+])('a long text of %j takes little time', { timeout: 20_000 }, (piece) => {
   const body = piece.repeat(200_000 / piece.length)
   expect(redactText(`password: ${secretMark}\nb:\n${body}`)).not.toContain(secretMark)
 })

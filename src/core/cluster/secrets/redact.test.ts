@@ -8,7 +8,7 @@ import { readValues } from '../../text/values/yaml.ts'
 import { decodeLink, encodeLink, redact, secretPlaceholder } from '../../exchange/share/index.ts'
 import { redactConfig, redactText, createSecretsAtPathLookup } from './redact.ts'
 import { anySecretTree } from './secret-tree.arbitrary.ts'
-import { isExhaustive, runsOf } from '../../../testing/test-depth.setup.ts'
+import { runsOf } from '../../../testing/test-depth.setup.ts'
 
 const at = (values: JsonObject): string[] => redact(values).redactedSecrets.map(({ path }) => path.join('.'))
 
@@ -141,7 +141,7 @@ test('redacting twice changes nothing', { timeout: 60_000 }, () => {
   )
 })
 
-test.runIf(isExhaustive)('long texts take little time', { timeout: 60_000 }, () => {
+test('long texts take little time', { timeout: 60_000 }, () => {
   const pieces = [
     ['a', ' ', '@', ':', '-', 'a:', '--token ', 'x=', '{a: ', '"a":"', '://a:', '\n- a: ', '-eyJ'],
     [' login', "'a' ", '-----BEGIN PRIVATE KEY-----', '- - ', 'token: a  b', '\\"', '"a" ', 'basic  '],

@@ -1,7 +1,6 @@
 import { strToU8, type ZippableFile, zipSync } from 'fflate'
 import { describe, expect, it, test } from 'vitest'
 import { unzip, zipLimits } from './unzip.ts'
-import { isExhaustive } from '../../../testing/test-depth.setup.ts'
 
 const zipped = (files: Readonly<Record<string, Uint8Array>>) => zipSync(files, { level: 9 })
 const text = strToU8('a: 1\n')
@@ -55,7 +54,7 @@ const rejection = async (data: Uint8Array): Promise<string | undefined> => {
 }
 
 describe('hostile files', () => {
-  it.runIf(isExhaustive)('does not unpack a bomb, whatever size it claims', async () => {
+  it('does not unpack a bomb, whatever size it claims', async () => {
     const data = zipped({ 'a.yaml': new Uint8Array(zipLimits.singleFileBytes * 40) })
     expect(await filesIn(data)).toEqual({ 'a.yaml': 'too-large' })
     const view = new DataView(data.buffer)
@@ -64,7 +63,7 @@ describe('hostile files', () => {
     expect(await filesIn(data)).toEqual({ 'a.yaml': 'damaged' })
   })
 
-  it.runIf(isExhaustive)('limits the text, the number of files and the folders', async () => {
+  it('limits the text, the number of files and the folders', async () => {
     const large = new Uint8Array(zipLimits.singleFileBytes).fill(35)
     const many = (count: number, content: Uint8Array) =>
       zipped(Object.fromEntries(Array.from({ length: count }, (_, index) => [`${index}.yaml`, content])))
