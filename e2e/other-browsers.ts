@@ -1,4 +1,4 @@
-import { deepEqual, equal } from 'node:assert/strict'
+import { deepEqual, equal, ok } from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { machine } from 'node:os'
 import { resolve } from 'node:path'
@@ -47,6 +47,34 @@ const editor = '[data-testid="code-pane"]'
 const link = (words: string): string => `//a[starts-with(normalize-space(.), "${words}")]`
 const button = (words: string): string => `//main//button[contains(., "${words}")]`
 
+/** The five steps, with the three warnings and their fixes. */
+async function playFiveSteps({ click, paints, shows }: Session): Promise<void> {
+  async function goNext(step: string): Promise<void> {
+    await click(`//main//*[self::a or self::button][contains(., "Next: ${step}")]`)
+    await shows('h1', step)
+  }
+  async function fixWarning(warning: string, fix: string): Promise<void> {
+    ok(await paints(`Warning: ${warning}`), `"${warning}" is not painted`)
+    ok(await paints(fix), `"${fix}" is not painted`)
+    await click(button(fix))
+    await shows('body', 'No warnings')
+  }
+  await click('//input[@value="eks"]')
+  await shows(editor, 'gp3')
+  await goNext('Distro')
+  await goNext('Backing store')
+  await goNext('High availability')
+  await click('//button[@aria-label="More etcd members"]')
+  await fixWarning('Even number of etcd members', 'Use 3')
+  await goNext('Scheduling')
+  await click('(//main//table//select)[1]/option[.="None"]')
+  await fixWarning('No anti-affinity', 'Require different nodes')
+  await goNext('Persistence')
+  await click('//main//input[@role="combobox"]')
+  await click('//*[@role="option"][contains(., "sc1")]')
+  await fixWarning('HDD storage for etcd', 'Use gp3')
+}
+
 /**
  * From the first question to the install command, then an upgrade, whose text is not ready when its button is
  * clicked.
@@ -60,13 +88,8 @@ async function journey(session: Session, url: string): Promise<void> {
   await shows(editor, 'highAvailability')
   // Firefox evaluates in a sandbox, which has a `Date` of its own.
   equal(await evaluate('new window.Date().toISOString().slice(0, 10)'), testDate)
-  await click('//input[@value="gke"]')
-  await shows(editor, 'dynamic-rwo')
+  await playFiveSteps(session)
   // WebKit's window is too narrow for the step list.
-  await open(`${url}#persistence`)
-  await click('//main//input[@role="combobox"]')
-  await click('//*[@role="option"][contains(., "standard-rwo")]')
-  await shows(editor, 'standard-rwo')
   await open(`${url}#install`)
   await shows('main', '--values=values.yaml')
   await click('//input[@value="inline"]')
@@ -85,7 +108,7 @@ async function journey(session: Session, url: string): Promise<void> {
 }
 
 /** WebKit sometimes hangs before it has a window. A journey that has begun is never repeated. */
-async function withStartRetries(play: () => Promise<string>, left = 2): Promise<string> {
+async function withStartRetries(play: () => Promise<string>, left = 4): Promise<string> {
   try {
     return await play()
   } catch (error) {
@@ -97,7 +120,7 @@ async function withStartRetries(play: () => Promise<string>, left = 2): Promise<
 
 // WebDriver cannot run a script before the page does, and the policy forbids another inline script.
 const clockScript = buildClockScript(testDate)
-const site = await serveFolder('dist', '/', {
+const site = await serveFolder(process.env['DIST'] ?? 'dist', '/', {
   change: (file, body) =>
     file.startsWith('assets/page-') && file.endsWith('.js') ? clockScript + body.toString() : body,
 })

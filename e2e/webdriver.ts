@@ -22,6 +22,8 @@ export interface Session {
   readonly shows: (selector: string, words: string) => Promise<unknown>
   /** Clicks, and waits until the page has shown the words, even if they have disappeared since. */
   readonly confirms: (xpath: string, words: string) => Promise<unknown>
+  /** Waits until the form has the words, and tells whether they are painted. */
+  readonly paints: (words: string) => Promise<boolean>
 }
 
 /** Only against tests that hang, in milliseconds. */
@@ -40,6 +42,18 @@ async function until<T>(what: string, attempt: () => Promise<T>): Promise<T> {
 const watchFor = (words: string): string => `void ((watched) =>
   new MutationObserver(() => (watched.isSeen ||= document.body.textContent.includes(${JSON.stringify(words)})))
     .observe(document.body, { subtree: true, childList: true, characterData: true }))(window.watched = {})`
+
+/**
+ * A script that measures the words once, some time after they have arrived. Polling would make WebKit compute
+ * its styles in between, which hides the fault of one that is not updated.
+ */
+const measureOnce = (words: string): string => `
+  const [done] = arguments
+  const find = () =>
+    [...document.querySelectorAll('main *')].findLast(({ textContent }) => textContent.includes(${JSON.stringify(words)}))
+  const measure = () => done(find()?.getBoundingClientRect().height > 0 && getComputedStyle(find()).visibility === 'visible')
+  const wait = () => (find() ? setTimeout(measure, 1000) : setTimeout(wait, 100))
+  wait()`
 
 /** The browser did not start, so nothing of the site was tested. */
 export class BrowserStartError extends Error {}
@@ -102,6 +116,7 @@ export async function withBrowser(
             `document.querySelector(${JSON.stringify(selector)}).innerText.replaceAll('\\xa0', ' ').includes(${JSON.stringify(words)})`,
           ),
         ),
+      paints: (words) => send('/execute/async', { script: measureOnce(words), args: [] }),
       confirms: async (xpath, words) => {
         await evaluate(watchFor(words))
         await act(xpath, 'click', {})

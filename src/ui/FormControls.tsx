@@ -66,7 +66,10 @@ export function YamlInput({ value, errorLine, className, ...rest }: YamlInputPro
   const isInvalid = errorLine !== undefined && errorLine !== null
   return (
     <div className={joinClassNames(styles['frame'], isInvalid && styles['invalid'], className)}>
-      <div className={styles['numbers']} aria-hidden="true">
+      <div
+        className={joinClassNames(styles['numbers'], shownText !== value && styles['blank'])}
+        aria-hidden="true"
+      >
         {Array.from({ length: rowCount }, (_, index) => (
           // eslint-disable-next-line react/no-array-index-key
           <span key={index} className={index + 1 === errorLine ? styles['bad'] : undefined}>

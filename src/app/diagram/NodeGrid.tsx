@@ -67,6 +67,13 @@ export function abbreviateZoneName(zoneName: string): string | undefined {
   return zoneName.split('-').at(-1)
 }
 
+/** A long name is cut off at its start, so this removes the domain, as far as the name stays unique. */
+export function abbreviateNodeName(nodeName: string, allNames: readonly string[]): string {
+  const otherNames = allNames.filter((name) => name !== nodeName)
+  const starts = [...nodeName.matchAll(/\.(?=[a-z])/g)].map(({ index }) => nodeName.slice(0, index))
+  return starts.find((start) => !otherNames.some((name) => `${name}.`.startsWith(`${start}.`))) ?? nodeName
+}
+
 interface NodeGridProps {
   readonly rows: readonly GridRow[]
   readonly columns: readonly GridColumn[]
@@ -151,7 +158,7 @@ function ColumnHeader({ column }: Pick<ColumnProps, 'column'>): React.JSX.Elemen
   const canSwitchOff = kind === 'node' && !failureLabel
   return (
     <span className={styles['head']}>
-      {namePrefix && <span className={styles['word']}>{namePrefix}</span>}
+      {namePrefix && <span className={zone || failureLabel ? styles['spare'] : undefined}>{namePrefix}</span>}
       <span className={styles['name']}>
         <bdi>{shortName}</bdi>
       </span>

@@ -16,6 +16,7 @@ import { findLostQuorum } from './headline.ts'
 import { toggleFailedNodes } from './simulated-failure.ts'
 import { messages } from './messages.ts'
 import {
+  abbreviateNodeName,
   abbreviateZoneName,
   type GridCell,
   type GridColumn,
@@ -151,7 +152,10 @@ function buildNodeColumn(node: SchedulableNode, context: GridContext): GridColum
     kind: 'node',
     fullName: formatNodeTitle(node.name, zoneName),
     namePrefix: isNumberedNode(node.name) ? messages.nodePrefix() : undefined,
-    shortName: node.name,
+    shortName: abbreviateNodeName(
+      node.name,
+      installation.nodes.map(({ name }) => name),
+    ),
     zone: zoneName === null ? undefined : abbreviateZoneName(zoneName),
     failureLabel: hasNodeFailed ? failureLabel : undefined,
     cells: buildCells(nodePods, context, { hasNodeFailed }),
