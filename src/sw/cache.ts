@@ -84,25 +84,41 @@ async function fetchTeamRules(environment: WorkerEnvironment, request: Request):
   }
 }
 
+export const listPrecacheUrls = ({ precache }: WorkerEnvironment): readonly string[] => [
+  ...precache.firstScreenFiles,
+  ...precache.otherFiles,
+]
+
 /**
- * Answers a request from the cache, or from the network if it is not cached. Null for requests that the
- * worker does not handle.
+ * A cached page needs all parts of its build, which the server may have replaced since. So until the cache is
+ * complete, it only stands in for a network that fails.
  */
+async function respondWithBuildFile(
+  environment: WorkerEnvironment,
+  request: Request,
+  relativeUrl: string,
+): Promise<Response> {
+  const cached = await findCachedResponse(environment, relativeUrl)
+  if (!cached) return fetchOrFallBack(environment, request)
+  if (isContentHashedUrl(relativeUrl)) return cached
+  const uncachedUrls = await findUncachedUrls(environment, listPrecacheUrls(environment))
+  if (uncachedUrls.length === 0) return cached
+  // The browser's own cache may have an outdated page too.
+  const response = await environment.fetch(request, { cache: 'no-cache' }).catch(() => null)
+  // A redirect, such as to a login, has the status 0.
+  return response && response.status < 400 ? response : cached
+}
+
+/** Answers a request from the cache or the network. Null for requests that the worker does not handle. */
 export function respondFromCache(environment: WorkerEnvironment, request: Request): Promise<Response> | null {
   const relativeUrl = request.method === 'GET' ? toRelativeUrl(environment.scope, request.url) : null
   if (relativeUrl === null) return null
   if (relativeUrl === teamRulesUrl) return fetchTeamRules(environment, request)
   // This list changes daily. Offline, an empty answer makes the page use its own copy.
   if (relativeUrl === 'charts/index.json') return environment.fetch(request).catch(() => new Response(''))
-  const { firstScreenFiles, otherFiles } = environment.precache
-  const mayBeCached =
-    isContentHashedUrl(relativeUrl) ||
-    firstScreenFiles.includes(relativeUrl) ||
-    otherFiles.includes(relativeUrl)
+  const mayBeCached = isContentHashedUrl(relativeUrl) || listPrecacheUrls(environment).includes(relativeUrl)
   if (!mayBeCached) return request.mode === 'navigate' ? fetchOrFallBack(environment, request) : null
-  return findCachedResponse(environment, relativeUrl).then(
-    (response) => response ?? fetchOrFallBack(environment, request),
-  )
+  return respondWithBuildFile(environment, request, relativeUrl)
 }
 
 /**
@@ -114,11 +130,28 @@ export async function deleteOldCaches(
   { openWindowCount }: { readonly openWindowCount: number },
 ): Promise<void> {
   if (openWindowCount > 1) return
+  const oldNames = await listOldCacheNames(environment)
+  await Promise.all(oldNames.map((name) => environment.caches.delete(name)))
+}
+
+/**
+ * Judges the caches of other builds without their workers: files are cached in order, and the last one has
+ * the same name in every build.
+ */
+export async function areOldCachesIncomplete(environment: WorkerEnvironment): Promise<boolean> {
+  const lastUrl = new URL(listPrecacheUrls(environment).at(-1) ?? pageUrl, environment.scope).href
+  const oldNames = await listOldCacheNames(environment)
+  const copies = await Promise.all(
+    oldNames.map((cacheName) => environment.caches.match(lastUrl, { cacheName, ignoreVary: true })),
+  )
+  return copies.length > 0 && copies.every((copy) => copy === undefined)
+}
+
+async function listOldCacheNames(environment: WorkerEnvironment): Promise<readonly string[]> {
   const names = await environment.caches.keys()
-  const oldNames = names.filter(
+  return names.filter(
     (name) => name.startsWith(getCachePrefix(environment)) && name !== getCacheName(environment),
   )
-  await Promise.all(oldNames.map((name) => environment.caches.delete(name)))
 }
 
 /** Browsers reject redirected responses for navigations, so the redirect flag is removed. */
@@ -190,21 +223,4 @@ export async function fillCache(
   }
   const results = await Promise.all(Array.from({ length: maxParallelDownloads }, drainQueue))
   return results.every(Boolean)
-}
-
-// The page and the worker exchange the following messages. They can be of different builds, so the names of
-// the fields must not change.
-
-/**
- * `{ fill: 20 }` asks the worker to cache the next files of its list, starting at index 20; it replies on the
- * port that comes with the message. `take-over` activates a waiting worker.
- */
-export type ServiceWorkerMessage = { readonly fill: number } | 'take-over'
-
-/** The reply to `fill`. */
-export interface FillCacheReply {
-  /** Whether all requested files are cached now. */
-  readonly whole: boolean
-  /** Index to continue from; null at the end of the list. */
-  readonly next: number | null
 }

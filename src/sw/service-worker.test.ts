@@ -1,5 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { respondFromCache, deleteOldCaches, fillCache, findNextUncachedIndex } from './cache.ts'
+import {
+  areOldCachesIncomplete,
+  respondFromCache,
+  deleteOldCaches,
+  fillCache,
+  findNextUncachedIndex,
+} from './cache.ts'
 import { makeSite, scope } from './site.fixture.ts'
 
 const all = ['./', 'assets/a-1.js', 'assets/b-1.js', 'icon.png']
@@ -71,6 +77,17 @@ describe('deleteOldCaches', () => {
   })
 })
 
+test('an old cache counts as incomplete until it has the last file', async () => {
+  const old = makeSite('1', online())
+  const { site } = makeSite('2', online(), old.caches)
+  await fillCache(site, all)
+  expect(await areOldCachesIncomplete(site)).toBe(false)
+  await fillCache(old.site, all.slice(0, -1))
+  expect(await areOldCachesIncomplete(site)).toBe(true)
+  await fillCache(old.site, all)
+  expect(await areOldCachesIncomplete(site)).toBe(false)
+})
+
 describe('respondFromCache', () => {
   test('requests the rules of a team again, and keeps the last ones for offline use', async () => {
     const server = online()
@@ -112,6 +129,23 @@ describe('respondFromCache', () => {
     await fillCache(site, all)
     expect(await text(respondFromCache(site, request('')))).toBe('network ./')
     expect(await text(respondFromCache(site, request('assets/old-1.js')))).toBe('old part')
+  })
+
+  test('serves a cached page while the network answers only if its build is complete', async () => {
+    const server = online()
+    const { site } = makeSite('1', server)
+    const openPage = () => text(respondFromCache(site, request('', { mode: 'navigate' })))
+    await fillCache(site, site.precache.firstScreenFiles)
+    server.set('./', 'newer page')
+    expect(await openPage()).toBe('newer page')
+    server.delete('./')
+    expect(await openPage(), 'the server answers with an error').toBe('network ./')
+    server.clear()
+    expect(await openPage(), 'offline').toBe('network ./')
+
+    for (const address of all) server.set(address, 'newer')
+    await fillCache(site, all)
+    expect(await openPage()).toBe('network ./')
   })
 
   test('shows the server’s response for an unknown address, and leads to the page offline', async () => {

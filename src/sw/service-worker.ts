@@ -1,13 +1,14 @@
 import {
+  areOldCachesIncomplete,
   respondFromCache,
   deleteOldCaches,
   fillCache,
   findNextUncachedIndex,
-  type FillCacheReply,
-  type ServiceWorkerMessage,
+  listPrecacheUrls,
   type Precache,
   type WorkerEnvironment,
 } from './cache.ts'
+import { type FillCacheReply, hasCompleteCache, type ServiceWorkerMessage } from './messages.ts'
 
 // The service worker that makes the page work offline. It caches the files of the first screen when it is
 // installed, and the others in batches that the page asks for.
@@ -23,9 +24,22 @@ const environment: WorkerEnvironment = {
   fetch: (request, options) => self.fetch(request, options),
 }
 
+const takeOverRetryMs = 3000
+
 async function install(): Promise<void> {
   const isFirstScreenCached = await fillCache(environment, environment.precache.firstScreenFiles)
   if (!isFirstScreenCached) throw new Error('The page could not be kept')
+  // Workers up to 1.8.0 serve their page although its parts are missing, and that page cannot offer an update.
+  if (!(await isActiveCacheIncomplete())) return
+  void self.skipWaiting()
+  // Chromium postpones the switch if the old worker gets a request at that moment.
+  setTimeout(() => void self.skipWaiting(), takeOverRetryMs)
+}
+
+async function isActiveCacheIncomplete(): Promise<boolean> {
+  const { active } = self.registration
+  // Firefox 125 does not show one worker to another.
+  return active ? !(await hasCompleteCache(active)) : areOldCachesIncomplete(environment)
 }
 
 async function cleanUpCaches(): Promise<void> {
@@ -45,7 +59,7 @@ const filesPerBatch = 12
  * cached. `next` is the index at which the next batch starts, or null if no file is left.
  */
 async function cacheNextBatch(startIndex: number, port: MessagePort | undefined): Promise<void> {
-  const relativeUrls = [...environment.precache.firstScreenFiles, ...environment.precache.otherFiles]
+  const relativeUrls = listPrecacheUrls(environment)
   const endIndex = startIndex + filesPerBatch
   const isComplete = await fillCache(environment, relativeUrls.slice(startIndex, endIndex))
   const nextIndex = await findNextUncachedIndex(environment, relativeUrls, endIndex)

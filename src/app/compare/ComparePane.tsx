@@ -4,7 +4,7 @@ import { Button } from '../../ui/Button.tsx'
 import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { RichText, type RichTextProps, EmptyState } from '../../ui/Text.tsx'
-import { loadFailureMessages, saveWorkThenReload } from '../base/loading/load-failure.ts'
+import { loadFailureMessages, reloadAfterLoadFailure } from '../base/loading/load-failure.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useWizard, type WizardState } from '../base/state/store.ts'
 import compareBarStyles from './CompareBar.module.css'
@@ -204,7 +204,7 @@ function MissingChart({ chartMinor, reason }: MissingChartProps): React.JSX.Elem
       ) : (
         <EmptyState icon="warning" title={messages.unreachableChart(chartMinor)}>
           <p>{loadFailureMessages.text()}</p>
-          <Button size="small" onClick={() => saveWorkThenReload()}>
+          <Button size="small" onClick={reloadAfterLoadFailure}>
             {loadFailureMessages.reload()}
           </Button>
         </EmptyState>

@@ -1,6 +1,11 @@
 import { createTrustedScriptUrl } from '../../editor/worker-starter.ts'
 import { t } from '../../i18n/index.ts'
-import type { FillCacheReply, ServiceWorkerMessage } from '../../sw/cache.ts'
+import {
+  cacheFileBatch,
+  type FillCacheReply,
+  hasCompleteCache,
+  type ServiceWorkerMessage,
+} from '../../sw/messages.ts'
 import { saveWorkThenReload } from '../base/loading/load-failure.ts'
 import { notify } from '../base/state/notices.ts'
 import { createIdleWaiter } from './when-idle.ts'
@@ -27,18 +32,32 @@ const waitForIdle = createIdleWaiter(window, idleMs)
  */
 let isSwitchingWorker = false
 
+/**
+ * Whether the build of this page is completely cached. Until then, a page comes from the network. It is then
+ * as new as a worker that replaces the old one, and needs no offer to reload.
+ */
+let isOwnBuildCached = false
+
 /** Makes the site available offline and offers new versions. Never reloads without asking. */
 export async function startOffline(): Promise<void> {
   // Remember the controlling worker, in order to notice if another tab replaces it during the waits below.
   const initialController = 'serviceWorker' in navigator ? navigator.serviceWorker.controller : null
-  await new Promise((resolve) => setTimeout(resolve, startDelayMs))
+  const startDelay = new Promise((resolve) => setTimeout(resolve, startDelayMs))
+  if (initialController) isOwnBuildCached = await hasCompleteCache(initialController)
+  await startDelay
   await waitForIdle()
   const registration = await registerWorker()
   if (!registration) return
   watchForUpdates(registration)
   watchOtherTabs(registration, initialController)
-  const { active: activeWorker } = await navigator.serviceWorker.ready
-  if (activeWorker) await cacheAllFiles(activeWorker)
+  await navigator.serviceWorker.ready
+  await cacheOwnBuild(registration)
+}
+
+async function cacheOwnBuild({ active, installing, waiting }: ServiceWorkerRegistration): Promise<void> {
+  // A busy worker would delay the one that is about to replace it.
+  if (!active || installing || waiting) return
+  if (await cacheAllFiles(active)) isOwnBuildCached = true
 }
 
 /** Returns null if the browser allows no service worker, for example in a private window or without HTTPS. */
@@ -67,15 +86,6 @@ async function cacheAllFiles(worker: ServiceWorker): Promise<boolean> {
     nextFileIndex = reply.next
   }
   return areAllFilesCached
-}
-
-function cacheFileBatch(worker: ServiceWorker, firstFileIndex: number): Promise<FillCacheReply> {
-  const { port1: pagePort, port2: workerPort } = new MessageChannel()
-  return new Promise((resolve) => {
-    pagePort.addEventListener('message', (event) => resolve(event.data as FillCacheReply), { once: true })
-    pagePort.start()
-    worker.postMessage({ fill: firstFileIndex } satisfies ServiceWorkerMessage, [workerPort])
-  })
 }
 
 function watchForUpdates(registration: ServiceWorkerRegistration): void {
@@ -116,7 +126,8 @@ async function cacheAndOfferUpdate(
   const areAllFilesCached = await cacheAllFiles(newWorker)
   // Another tab may have activated the worker in the meantime. `watchOtherTabs` reports that.
   const isStillWaiting = newWorker.state === 'installed'
-  if (areAllFilesCached && isStillWaiting) offerReload(registration, t`A new version is ready`)
+  if (areAllFilesCached && isStillWaiting && isOwnBuildCached)
+    offerReload(registration, t`A new version is ready`)
 }
 
 /** If another tab activates a new version, this tab continues unchanged and offers to reload. */
@@ -128,7 +139,8 @@ function watchOtherTabs(
   const offerReloadIfReplaced = (): void => {
     const currentController = navigator.serviceWorker.controller
     const wasReplaced = Boolean(lastController) && currentController !== lastController
-    if (wasReplaced) offerReload(registration, t`Another tab uses a new version`)
+    if (wasReplaced && isOwnBuildCached) offerReload(registration, t`Another tab uses a new version`)
+    else if (wasReplaced) void cacheOwnBuild(registration)
     lastController = currentController
   }
   navigator.serviceWorker.addEventListener('controllerchange', offerReloadIfReplaced)

@@ -1,7 +1,7 @@
 import { Component, Suspense } from 'react'
 import { Button } from '../../../ui/Button.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
-import { loadFailureMessages, saveWorkThenReload, reportLoadFailure } from '../loading/load-failure.ts'
+import { loadFailureMessages, reloadAfterLoadFailure, reportLoadFailure } from '../loading/load-failure.ts'
 import styles from './LazyPart.module.css'
 
 interface LazyPartProps {
@@ -45,7 +45,7 @@ export class LazyPart extends Component<LazyPartProps, { readonly failed: boolea
       <div role="alert" className={styles['notice']}>
         <Icon name="error" />
         <div className={styles['words']}>{loadFailureMessages.text()}</div>
-        <Button size="small" onClick={() => saveWorkThenReload()}>
+        <Button size="small" onClick={reloadAfterLoadFailure}>
           {loadFailureMessages.reload()}
         </Button>
       </div>

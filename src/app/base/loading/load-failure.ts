@@ -1,20 +1,43 @@
 import { t } from '../../../i18n/index.ts'
+import type { ServiceWorkerMessage } from '../../../sw/messages.ts'
 import { notify } from '../state/notices.ts'
 import { trySaveTabState, describeUnsavedTab } from '../state/tab-state.ts'
 
 // Tells the user when a lazily loaded script fails to load, and offers to reload the page.
 
+const reloadPage = (): void => location.reload()
+
 /**
  * Saves the state of the tab and reloads the page. If saving fails, the user is asked first.
  * @param reload replaces the plain reload, for example to activate a new version before it
  */
-export function saveWorkThenReload(reload: () => void = () => location.reload()): void {
+export function saveWorkThenReload(reload = reloadPage): void {
   const isWorkSaved = trySaveTabState()
   if (isWorkSaved) {
     reload()
     return
   }
   notify({ tone: 'error', text: describeUnsavedTab(), action: { title: t`Reload anyway`, onClick: reload } })
+}
+
+const maxUpdateWaitMs = 5000
+
+/** Saves the work, and reloads into the newest version. A plain reload may get this one from the cache. */
+export function reloadAfterLoadFailure(): void {
+  saveWorkThenReload(() => {
+    const timeout = new Promise((resolve) => setTimeout(resolve, maxUpdateWaitMs))
+    // Without a worker or a network, the plain reload is all that can be done.
+    Promise.race([activateNewestWorker(), timeout]).then(reloadPage, reloadPage)
+  })
+}
+
+async function activateNewestWorker(): Promise<void> {
+  const registration = await navigator.serviceWorker.getRegistration()
+  await registration?.update()
+  const worker = registration?.installing ?? registration?.waiting
+  if (!worker) return
+  worker.postMessage('take-over' satisfies ServiceWorkerMessage, [])
+  await new Promise((resolve) => navigator.serviceWorker.addEventListener('controllerchange', resolve))
 }
 
 /**
@@ -34,6 +57,6 @@ export function reportLoadFailure(error: unknown): void {
   notify({
     tone: 'error',
     text: loadFailureMessages.text(),
-    action: { title: loadFailureMessages.reload(), onClick: () => saveWorkThenReload() },
+    action: { title: loadFailureMessages.reload(), onClick: reloadAfterLoadFailure },
   })
 }

@@ -1,0 +1,111 @@
+import type { Page } from '@playwright/test'
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test, type Wizard } from './page.ts'
+import { type Served, serveFolder } from './serve-folder.ts'
+
+// A deployment removes the old assets while a visitor's cache is incomplete.
+
+const dist = process.env['DIST'] ?? 'dist'
+const readMoved = (file: string): string =>
+  readFileSync(join(dist, file), 'utf8').replaceAll('assets/', 'assets/old/')
+
+const buildOwnWorker = (): string => readMoved('sw.js').replace(/version:`\w+`/, 'version:`old`')
+
+function buildWorkerOf18(): string {
+  const lists = /(?<=version:`\w+`,).*?(?=\},caches:)/.exec(readMoved('sw.js'))?.[0]
+  return `const { firstScreenFiles, otherFiles } = {${lists}};\n${readFileSync('e2e/fixtures/worker-1.8.0.js', 'utf8')}`
+}
+
+test.use({ serviceWorkers: 'allow' })
+
+let site: Served
+const getFolder = (): string => test.info().outputPath('site')
+test.beforeEach(async () => void (site = await serveFolder(getFolder(), '/vcluster-wizard/')))
+test.afterEach(() => site.stop())
+
+const getReplicas = (page: Page) => page.getByRole('spinbutton', { name: 'Control-plane replicas' })
+
+/** Edits a value in an old build, which is the same site with other addresses for its assets. */
+async function visitOldBuildBriefly(page: Page, worker: string): Promise<void> {
+  const folder = getFolder()
+  cpSync(dist, folder, { recursive: true, filter: (path) => path !== join(dist, 'assets') })
+  cpSync(join(dist, 'assets'), join(folder, 'assets/old'), { recursive: true })
+  // The policy has the hashes of the scripts that name the assets.
+  const oldPage = readMoved('index.html').replace(/<meta http-equiv="Content-Security-Policy"[^>]*>/, '')
+  writeFileSync(join(folder, 'index.html'), oldPage.replace('<html', '<html data-old'))
+  writeFileSync(join(folder, 'sw.js'), worker)
+  // The visit ends before the old page asks for the rest of the files.
+  await page.addInitScript(() => {
+    const { postMessage } = ServiceWorker.prototype as { postMessage: (...args: unknown[]) => void }
+    ServiceWorker.prototype.postMessage = function (...args: unknown[]) {
+      const isOldFill = typeof args[0] === 'object' && document.documentElement.hasAttribute('data-old')
+      if (!isOldFill) postMessage.apply(this, args)
+    }
+  })
+  await page.goto(`${site.url}#high-availability`)
+  await getReplicas(page).fill('5')
+  await page.waitForFunction(() => navigator.serviceWorker.controller)
+}
+
+function deployNewBuild(): void {
+  rmSync(getFolder(), { recursive: true })
+  cpSync(dist, getFolder(), { recursive: true })
+}
+
+async function expectNewBuildWithWork(wizard: Wizard): Promise<void> {
+  const { page } = wizard
+  await expect(page.locator('html:not([data-old])')).toBeAttached()
+  wizard.complaints.length = 0
+  await expect(getReplicas(page)).toHaveValue('5')
+  await page
+    .locator('.view-lines')
+    .getByText(/replicas:\s5/)
+    .click()
+  await page.keyboard.press('End')
+  await page.keyboard.press('Backspace')
+  await page.keyboard.type('7')
+  await expect(getReplicas(page)).toHaveValue('7')
+}
+
+/** The new worker deletes the old cache when it takes over. */
+const waitForNewWorker = (page: Page): Promise<void> =>
+  expect.poll(() => page.evaluate(async () => (await caches.keys()).join())).not.toContain(':old')
+
+test('a new worker replaces that of 1.8.0 at once, so that a reload gets the new build', async ({
+  wizard,
+  page,
+}) => {
+  await visitOldBuildBriefly(page, buildWorkerOf18())
+  await page.evaluate(() => void (location.href = 'about:blank'))
+  await page.waitForURL('about:blank')
+  deployNewBuild()
+  await page.goBack()
+  await expect(page.locator('html[data-old]')).toBeAttached()
+  await waitForNewWorker(page)
+  await page.reload()
+  await expectNewBuildWithWork(wizard)
+})
+
+test('a returning visitor gets the new build at once, and no offer to reload', async ({ wizard, page }) => {
+  await visitOldBuildBriefly(page, buildOwnWorker())
+  deployNewBuild()
+  await page.reload()
+  await expectNewBuildWithWork(wizard)
+  await waitForNewWorker(page)
+  // The page fills the cache only after it has looked for a replaced worker.
+  await expect
+    .poll(() =>
+      page.evaluate(async () => (await (await caches.open((await caches.keys()).join())).keys()).length),
+    )
+    .toBeGreaterThan(150)
+  await expect(page.getByText(/new version/)).toHaveCount(0)
+})
+
+test('Reload after a missing part leads past a cached page, and keeps the work', async ({ wizard, page }) => {
+  await visitOldBuildBriefly(page, buildWorkerOf18())
+  deployNewBuild()
+  await wizard.share()
+  await page.getByRole('button', { name: 'Reload', exact: true }).first().click()
+  await expectNewBuildWithWork(wizard)
+})
