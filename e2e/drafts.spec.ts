@@ -102,7 +102,7 @@ test('an opened file keeps its name, and opened work inherits nothing and is not
   await page.getByRole('radio', { name: 'Several' }).click()
   await page.getByRole('textbox', { name: 'Names' }).fill('payments, search')
   await openExisting()
-  await page.getByLabel('Choose files').setInputFiles({ name: 'prod.yml', mimeType: '', buffer })
+  await page.getByLabel('Choose files').setInputFiles({ name: 'pru\u0308fung.yml', mimeType: '', buffer })
   await page.getByRole('button', { name: 'Open', exact: true }).click()
   await expect(wizard.heading).toContainText('shop')
 
@@ -121,7 +121,44 @@ test('an opened file keeps its name, and opened work inherits nothing and is not
   await page.reload()
   const download = page.waitForEvent('download')
   await wizard.output.getByRole('button', { name: /^Download/ }).click()
-  expect((await download).suggestedFilename()).toBe('prod.yml')
+  expect((await download).suggestedFilename()).toBe('pr\u00fcfung.yml')
   await openExisting()
   await expect(draftButtons).toHaveCount(2)
+})
+
+test('opened files never displace edited drafts, and a name that cannot be kept is announced', async ({
+  wizard,
+  page,
+}) => {
+  const listDrafts = () =>
+    page.evaluate(() =>
+      Object.entries<string>(localStorage)
+        .filter(([key]) => key.includes('.draft.'))
+        .map(([, text]) => JSON.parse(text).config.release.name as string),
+    )
+  await wizard.open('high-availability')
+  await replicas(wizard).fill('5')
+  await isKept(page, 5)
+  const values = await wizard.values()
+  await page.evaluate(() => {
+    const [key = '', text = ''] =
+      Object.entries<string>(localStorage).find(([name]) => name.includes('.draft.')) ?? []
+    for (let n = 1; n < 20; n++) localStorage.setItem(key + n, text.replaceAll('my-vcluster', `edited-${n}`))
+  })
+  const edited = await listDrafts()
+  for (const name of ['first', 'second']) {
+    await page.getByRole('link', { name: 'Open existing' }).click()
+    const buffer = Buffer.from(values.replaceAll('my-vcluster', name))
+    await page.getByLabel('Choose files').setInputFiles({ name: `${name}'s.yaml`, mimeType: '', buffer })
+    await page.getByRole('button', { name: 'Open', exact: true }).click()
+    await expect(page.getByText(`use the name values.yaml, because “${name}'s.yaml”`)).toBeVisible()
+    await expect.poll(async () => (await listDrafts()).toSorted()).toEqual([...edited, name].toSorted())
+  }
+  await page.reload()
+  await wizard.step('High availability')
+  await wizard.whole()
+  expect(await listDrafts()).toHaveLength(21)
+  await replicas(wizard).fill('7')
+  await expect(page.getByText('so the oldest was deleted')).toBeVisible()
+  expect(await listDrafts()).toHaveLength(20)
 })

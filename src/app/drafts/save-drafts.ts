@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { isLinkFragment } from '../base/routing/link-fragment.ts'
-import type { DraftResult } from '../base/state/drafts.ts'
+import type { DraftResult, saveDraft as SaveDraft } from '../base/state/drafts.ts'
 import { notify } from '../base/state/notices.ts'
 import { findUneditedLink } from '../base/routing/received-link.ts'
 import { subscribeToReplacedFragment } from '../base/routing/route.ts'
@@ -56,7 +56,7 @@ interface SavingState {
   /** The result of the last attempt to save. It keeps the same error from being shown after each edit. */
   lastResult: DraftResult
   /** Null until the code that writes drafts has loaded. */
-  writeDraft: ((draftId: string, config: Config) => DraftResult) | null
+  writeDraft: typeof SaveDraft | null
 }
 
 /** The state of this page, kept for the callers of `saveDraftAndStartNew`. Null until saving has started. */
@@ -96,6 +96,13 @@ export function saveDraftAndStartNew(): void {
   if (activeSaving) activeSaving.draftId = newTabId
 }
 
+const openedConfigs = new WeakSet<Config>()
+
+/** Notes that the page shows what the user has just opened. Its draft will not displace edited ones. */
+export function markConfigAsOpened(): void {
+  openedConfigs.add(getWizardState().config)
+}
+
 function isInDraft(saving: SavingState, config: Config): boolean {
   return config === saving.savedConfig
 }
@@ -127,7 +134,7 @@ function saveDraftIfChanged(saving: SavingState): void {
 
   // The tab state is saved first, so that a reload never restores something older than the draft.
   trySaveTabState()
-  const result = saving.writeDraft(saving.draftId, config)
+  const result = saving.writeDraft(saving.draftId, config, { isOnlyOpened: openedConfigs.has(config) })
   const hasResultChanged = result !== saving.lastResult
   if (result === 'saved') saving.savedConfig = config
   else if (hasResultChanged) notify({ tone: 'error', text: saveErrorTexts[result]() })

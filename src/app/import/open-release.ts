@@ -12,15 +12,17 @@ import {
   type AssumedFactId,
   valuesFileNamePattern,
 } from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../../repositories/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
 import { completeOpenFilePatch } from '../../wizard/steps/start/open-file.ts'
+import { notify } from '../base/state/notices.ts'
 import { openOutputTab } from '../base/state/output-view.ts'
 import { setReceivedLink } from '../base/routing/received-link.ts'
 import { dispatch } from '../base/state/dispatch.ts'
 import { setUserFiles } from '../base/state/user-files.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { saveDraftAndStartNew } from '../drafts/save-drafts.ts'
+import { markConfigAsOpened, saveDraftAndStartNew } from '../drafts/save-drafts.ts'
 import { chooseChartId } from '../../core/chart/releases/resolve-version.ts'
 import { showOpenedValues } from '../base/routing/recovery.ts'
 
@@ -88,6 +90,7 @@ export function openRunningRelease(
   // Without the second file, we know only some of the running values.
   openImportedValues(imported, hasSettingsInSecondFile(imported) ? markEffectsAsUnknown(patch) : patch)
   setUserFiles(parsedImport.files ?? [])
+  announceRenamedFile(parsedImport)
 }
 
 /**
@@ -127,10 +130,8 @@ function describeWhatRunsNow(
   )
   const isChosenFromList = label !== undefined
   if (!isChosenFromList) {
-    const valuesFileName = parsedImport.files?.[0]?.name ?? ''
-    // The editor's text can replace only a file that consists of vCluster's values.
-    const isEditorFile = imported.isValuesFile && imported.wrapperKey === undefined
-    return isEditorFile && valuesFileNamePattern.test(valuesFileName)
+    const valuesFileName = readValuesFileName(parsedImport)
+    return valuesFileName && valuesFileNamePattern.test(valuesFileName)
       ? { ...previous, valuesFileName }
       : previous
   }
@@ -140,6 +141,22 @@ function describeWhatRunsNow(
   // again.
   const { file: _fileText, ...previousWithoutFileText } = previous
   return { ...previousWithoutFileText, label }
+}
+
+/** Returns null unless the editor's text can replace the opened file: it must consist of vCluster's values. */
+function readValuesFileName({ imported, files, label }: ParsedImport): string | null {
+  const isEditorFile = imported.isValuesFile && imported.wrapperKey === undefined && label === undefined
+  // macOS writes an umlaut as two characters.
+  return (isEditorFile && files?.[0]?.name.normalize('NFC')) || null
+}
+
+function announceRenamedFile(parsedImport: ParsedImport): void {
+  const name = readValuesFileName(parsedImport)
+  if (name === null || valuesFileNamePattern.test(name)) return
+  notify({
+    tone: 'info',
+    text: t`Downloads and commands use the name values.yaml, because “${name}” is not a safe name for a values file.`,
+  })
 }
 
 /** Opens imported values as a virtual cluster that is not installed yet. */
@@ -204,11 +221,16 @@ export function openReplacementCluster(): void {
  * before the patch stays available as a draft.
  */
 export function openConfiguration(patch: ConfigPatch, ...furtherActions: readonly Action[]): void {
+  const earlierConfig = getWizardState().config
   saveDraftAndStartNew()
   setReceivedLink(null)
   setUserFiles([])
   openOutputTab('values')
   // The user's "Not a secret" marks belong to the earlier values.
   const patchAction: Action = { type: 'edit-without-follow-ups', patch: { notSecret: [], ...patch } }
-  dispatch([patchAction, ...furtherActions], { onDone: showOpenedValues })
+  const onDone = (): void => {
+    if (getWizardState().config !== earlierConfig) markConfigAsOpened()
+    showOpenedValues()
+  }
+  dispatch([patchAction, ...furtherActions], { onDone })
 }

@@ -50,7 +50,7 @@ export const messages = {
 
   draftsHeading: () => t`Drafts in this browser`,
   draftsExplanation: (maxCount: number) =>
-    t`Your current work stays as a draft, without detected secrets. The last ${maxCount} drafts are kept.`,
+    t`Your current work stays as a draft, without detected secrets. ${maxCount} drafts are kept, edited ones first.`,
   openDraftLabel: (release: string) => t`Open the draft of ${release}`,
   deleteButton: () => t`Delete`,
   deleteDraftLabel: (release: string) => t`Delete the draft of ${release}`,

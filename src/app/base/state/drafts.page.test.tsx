@@ -1,6 +1,8 @@
+import { act, renderHook } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { applyPatch, defaultConfig, type Json, toStoredConfig, type Config } from '../../../core/index.ts'
 import { type Draft, loadDraft, maxDrafts, readTabConfig, listRecentDrafts, saveDraft } from './drafts.ts'
+import { useNotice } from './notices.ts'
 import { buildDraftStorageKey } from './storage.ts'
 
 const named = (name: string): Config => applyPatch(defaultConfig, { release: { name } })
@@ -129,4 +131,22 @@ test('at the limit, a copy goes before an older draft', () => {
     put(`${saved}`, { saved, config: toStoredConfig(named(`work-${saved === 5 ? 6 : saved}`)) })
   saveDraft('new', named('new'))
   expect(['0', '5', '6', 'new'].filter((id) => ids().includes(id))).toEqual(['0', '6', 'new'])
+})
+
+test('opened files displace only each other, and an edited draft that must go is named', () => {
+  const { result: notice } = renderHook(useNotice)
+  const opened = { isOnlyOpened: true }
+  for (let saved = 0; saved < maxDrafts; saved++)
+    put(`${saved}`, { saved, config: toStoredConfig(named(`work-${saved}`)) })
+  const edited = ids()
+  saveDraft('first', named('first'), opened)
+  saveDraft('second', named('second'), opened)
+  // As after a reload, when the page no longer knows where its config came from.
+  saveDraft('second', named('second'))
+  expect(ids()).toEqual(['second', ...edited])
+  expect(notice.current).toBeNull()
+
+  act(() => void saveDraft('second', named('second-edited')))
+  expect(ids()).toEqual(['second', ...edited.slice(0, -1)])
+  expect(notice.current?.text).toContain('deleted: work-0 in')
 })

@@ -13,7 +13,8 @@ import {
   describeRepairedLineEnds,
   repairConfigLineEnds,
 } from '../../../core/exchange/share/index.ts'
-import { isSameConfig } from '../text/describe-config.ts'
+import { t } from '../../../i18n/index.ts'
+import { describeConfig, isSameConfig } from '../text/describe-config.ts'
 // This import configures zod for the content security policy of the page.
 import '../loading/zod-config.ts'
 import {
@@ -40,6 +41,8 @@ export interface Draft {
   /** The time of the last change, in milliseconds since 1970; null if the stored time is not valid. */
   readonly savedAtMs: number | null
   readonly config: Config
+  /** The user has not edited it, so its source can be opened again. Releases up to 1.8.0 did not store this. */
+  readonly isOnlyOpened?: true
 }
 
 /** Returns null unless the value is a number of milliseconds that `Date` can represent. */
@@ -54,7 +57,8 @@ function parseDraft(id: string, text: string): Draft | null {
     const stored = JSON.parse(text) as Json
     if (!isObject(stored)) return null
     const config = readConfig(stored['config'])
-    return config && { id, savedAtMs: parseTimestamp(stored['saved']), config }
+    const savedAtMs = parseTimestamp(stored['saved'])
+    return config && { id, savedAtMs, config, ...(stored['opened'] === true && { isOnlyOpened: true }) }
   } catch {
     // Damaged JSON is treated like a missing draft.
     return null
@@ -72,7 +76,7 @@ export function repairOpenedWork(config: Config): Config {
   return repairedConfig
 }
 
-/** Maximum number of drafts. Identical ones are deleted first, and then the oldest. */
+/** The current draft exceeds this number if it was only opened, and all others are edited. */
 export const maxDrafts = 20
 
 /** All drafts in this browser that this version can open, latest first. */
@@ -98,17 +102,21 @@ export type DraftResult =
  * Saves the work of a tab without its secrets. If that fails, all drafts stay as they are. The initial config
  * needs no draft, so saving it removes the draft and counts as a success.
  */
-export function saveDraft(id: string, config: Config): DraftResult {
+export function saveDraft(id: string, config: Config, { isOnlyOpened = false } = {}): DraftResult {
   if (isSameConfig(config, initialConfig)) {
     removeDraft(id)
     return 'saved'
   }
-  const text = JSON.stringify({ saved: Date.now(), config: toStoredConfig(redactConfig(config).config) })
+  const storedConfig = toStoredConfig(redactConfig(config).config)
+  const text = JSON.stringify({ saved: Date.now(), config: storedConfig, opened: isOnlyOpened || undefined })
   const draft = parseDraft(id, text)
   if (!draft) return 'unreadable'
   // A tab that only shows another draft needs none of its own, also after a reload.
   const isNewDraft = readLocalStorage(buildDraftStorageKey(id)) === null
   if (isNewDraft && listRecentDrafts().some((other) => hasSameWork(other, draft))) return 'saved'
+  // A reload saves the work again, which is not an edit.
+  const oldDraft = loadDraft(id)
+  if (oldDraft?.isOnlyOpened && hasSameWork(oldDraft, draft)) return 'saved'
   const writeResult = writeLocalStorage(buildDraftStorageKey(id), text)
   const isSaved = writeResult === 'saved'
   if (isSaved) removeSurplusDrafts(draft)
@@ -118,15 +126,30 @@ export function saveDraft(id: string, config: Config): DraftResult {
 const hasSameWork = (first: Draft, second: Draft): boolean =>
   isSameConfig(repairConfigLineEnds(first.config), repairConfigLineEnds(second.config))
 
-/** Removes the drafts beyond `maxDrafts`, but never the one that was just saved. */
+/**
+ * Removes the drafts beyond `maxDrafts`: first those that were only opened, then copies, then the oldest. It
+ * never removes the one that was just saved, nor an edited one for one that was only opened.
+ */
 function removeSurplusDrafts(savedDraft: Draft): void {
   if (listLocalStorageKeys(draftStorageKeyPrefix).length <= maxDrafts) return
-  const drafts = [savedDraft, ...listRecentDrafts().filter(({ id }) => id !== savedDraft.id)]
-  const copies = drafts.filter((draft, index) =>
-    drafts.slice(0, index).some((newer) => hasSameWork(newer, draft)),
+  const others = listRecentDrafts().filter(({ id }) => id !== savedDraft.id)
+  const opened = others.filter(({ isOnlyOpened }) => isOnlyOpened)
+  const edited = savedDraft.isOnlyOpened ? [] : others.filter(({ isOnlyOpened }) => !isOnlyOpened)
+  const copies = edited.filter((draft, index) =>
+    [savedDraft, ...edited.slice(0, index)].some((newer) => hasSameWork(newer, draft)),
   )
-  const originals = drafts.filter((draft) => !copies.includes(draft))
-  for (const { id } of [...originals, ...copies].slice(maxDrafts)) removeDraft(id)
+  const originals = edited.filter((draft) => !copies.includes(draft))
+  const surplusCount = Math.max(0, others.length + 1 - maxDrafts)
+  const surplus = [...originals, ...copies, ...opened].toReversed().slice(0, surplusCount)
+  for (const { id } of surplus) removeDraft(id)
+
+  const lostWork = surplus.filter((draft) => originals.includes(draft))
+  if (lostWork.length === 0) return
+  const names = lostWork.map(({ config }) => describeConfig(config)).join('; ')
+  notify({
+    tone: 'warning',
+    text: t`This browser keeps ${maxDrafts} drafts, so the oldest was deleted: ${names}.`,
+  })
 }
 
 /**
