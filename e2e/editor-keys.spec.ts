@@ -40,5 +40,8 @@ test('the keys of VS Code work, and keep the answers that were set aside', async
   await expectEnd('      - key: two23\n        next: 12\n      - key: two')
   await press('Escape ArrowDown Control+c Control+v')
   await expectEnd('        next: 12\n        next: 12\n      - key: two')
+  await press('Control+g 2 Enter')
+  await page.keyboard.type('# second\n')
+  await expect.poll(async () => (await readTab()).text.split('\n')[1]).toBe('# second')
   expect((await readTab()).aside).toEqual(aside)
 })

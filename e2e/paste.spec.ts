@@ -165,3 +165,26 @@ test('the settings of a pasted command are merged with one click, and one Undo',
   await page.getByTestId('paste-notice').getByRole('button', { name: 'Undo' }).click()
   expect(await wizard.values()).toBe(original)
 })
+
+test('the code blocks of an answer get one offer, unless they are alternatives', async ({ wizard, page }) => {
+  const answer = (...blocks: readonly string[]): string =>
+    blocks.map((block) => `Then set:\n\n\`\`\`yaml\n${block}\n\`\`\`\n`).join('\n')
+  const notice = page.getByTestId('paste-notice')
+  await wizard.open()
+  await wizard.whole()
+  await expect(page.getByTestId('code-pane')).toBeVisible()
+  const original = await wizard.values()
+  const telemetry = 'telemetry:\n  enabled: false'
+
+  await paste(
+    page,
+    answer(telemetry, 'controlPlane:\n  backingStore:\n    database: {embedded: {enabled: true}}'),
+  )
+  await expect(notice).toContainText('would add the error')
+  await expect(notice.getByRole('button')).toHaveText(['Undo'])
+  await notice.getByRole('button', { name: 'Undo' }).click()
+
+  await paste(page, answer(telemetry, '# ours\nlogging:\n  encoding: json'))
+  await notice.getByRole('button', { name: 'Merge its 2 settings' }).click()
+  expect(await wizard.values()).toBe(`${original}${telemetry}\n# ours\nlogging:\n  encoding: json\n`)
+})

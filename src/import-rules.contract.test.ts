@@ -423,9 +423,9 @@ const layers: readonly {
   { folder: 'sw', may: [], packages: [], why: 'the service worker is a standalone script' },
   {
     folder: 'app',
-    may: ['core', 'wizard', 'editor', 'ui', 'i18n'],
+    may: ['core', 'wizard', 'editor', 'ui', 'i18n', 'sw'],
     packages: ['react', 'react-dom', 'react-hook-form', 'zod', 'zustand', 'diff', 'fflate'],
-    why: 'the page uses only the core, the wizard, the editor, UI components and translations',
+    why: 'the page uses only the core, the wizard, the editor, UI components, translations and the messages of its worker',
   },
 ]
 
@@ -472,6 +472,7 @@ const entryPoints = new Set([
   'core/cluster/secrets/index.ts',
   'core/checks/language/index.ts',
   'core/checks/text-findings.ts',
+  'core/exchange/paste/combine-blocks.ts',
   'core/exchange/paste/place-paste.ts',
   'core/exchange/share/index.ts',
   'core/checks/team/index.ts',

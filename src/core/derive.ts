@@ -4,7 +4,12 @@ import { listMirroredImages } from './cluster/topology/images/images.ts'
 import type { Config } from './config.ts'
 import { findNodeShortage } from './cluster/failures/shortage.ts'
 import { buildValuesFileText } from './exchange/values-file/file-text.ts'
-import { findValuesToFill, flagFindingsAboutValuesToFill } from './checks/values-to-fill.ts'
+import {
+  findValuesToFill,
+  findVariablesToFill,
+  flagFindingsAboutValuesToFill,
+  type ValueToFill,
+} from './checks/values-to-fill.ts'
 import type { DerivedView } from './derive-values.ts'
 import {
   mergeConfigValues,
@@ -78,7 +83,7 @@ export function derive(
 
   // 2. Write the values file. The "values to fill" are those that the user still has to enter.
   const valuesYaml = buildValuesFileText(config, catalog, minimalOverrides)
-  const valuesToFill = findValuesToFill(effectiveValues, valuesYaml)
+  const valuesToFill = listValuesToFill(config, effectiveValues, valuesYaml, environment)
 
   // 3. Run the rules. A team's policy then sets aside the findings that were accepted.
   const environmentWithFile = { ...environment, valuesFileText: environment.valuesFileText ?? valuesYaml }
@@ -136,6 +141,20 @@ export function derive(
     nodeShortage,
     outage: findOutage(activeFindings, { isChange: config.cluster.previous !== null }),
   }
+}
+
+/** Flux or `envsubst` may replace the variables of an existing file, but the page's commands replace none. */
+function listValuesToFill(
+  { cluster, release, overrides }: Config,
+  effectiveValues: DerivedView['effectiveValues'],
+  valuesYaml: string,
+  { isInWebPage }: RuleEnvironment,
+): readonly ValueToFill[] {
+  const isNewInWebPage = isInWebPage === true && !release.isUpgrade && cluster.previous === null
+  return [
+    ...findValuesToFill(effectiveValues, valuesYaml),
+    ...(isNewInWebPage ? findVariablesToFill(overrides) : []),
+  ]
 }
 
 /** The command line gets these findings from its import, which knows the lines in the user's files. */
@@ -267,7 +286,9 @@ export function deriveIncrementally(
   if (valuesYaml === view.valuesYaml) return view
 
   // A "TO FILL IN" comment causes a finding, so adding or removing one changes more than the file.
-  const pathsToFill = findValuesToFill(last.view.effectiveValues, valuesYaml).map(({ path }) => path)
+  const pathsToFill = listValuesToFill(config, last.view.effectiveValues, valuesYaml, options).map(
+    ({ path }) => path,
+  )
   const lastPathsToFill = last.view.valuesToFill.map(({ path }) => path)
   if (!isSameJson(pathsToFill, lastPathsToFill)) return derive(config, loadedChart, options)
   return { ...view, valuesYaml }

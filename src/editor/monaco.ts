@@ -17,6 +17,7 @@ import 'monaco-editor/features/diffEditor/register'
 import 'monaco-editor/features/find/register'
 import 'monaco-editor/features/folding/register'
 import 'monaco-editor/features/gotoError/register'
+import 'monaco-editor/features/gotoLine/register'
 import 'monaco-editor/features/hover/register'
 import 'monaco-editor/features/lineSelection/register'
 import 'monaco-editor/features/linesOperations/register'
@@ -112,6 +113,8 @@ function defineTheme(name: 'light' | 'dark'): void {
     ],
     colors: {
       'editor.background': `#${palette.background}`,
+      // Monaco marks the target of Ctrl+G in yellow, which means a warning here.
+      'editor.rangeHighlightBackground': `#${palette.yamlKey}${opacities.changedText}`,
       'editorLineNumber.foreground': `#${palette.comment}`,
       'diffEditor.insertedLineBackground': `#${palette.addedText}${opacities.changedLine}`,
       'diffEditor.insertedTextBackground': `#${palette.addedText}${opacities.changedText}`,

@@ -7,7 +7,13 @@ import {
   mayWrapSettings,
   type WrappedSettings,
 } from '../../core/exchange/paste/place-paste.ts'
-import { buildTypedTextPatch, type Config, type ConfigPatch } from '../../core/index.ts'
+import {
+  applyPatch,
+  buildTypedTextPatch,
+  type Config,
+  type ConfigPatch,
+  type Finding,
+} from '../../core/index.ts'
 import { restoreFileFormat, stripBomAndCrlf } from '../../editor/text.ts'
 import { buildEditorChangePatch } from '../../wizard/steps/start/open-file.ts'
 import { dispatch, undo } from '../base/state/dispatch.ts'
@@ -18,7 +24,7 @@ import {
   startUndoStep,
   expectPaste,
 } from '../base/state/edit-values.ts'
-import { getWizardState } from '../base/state/store.ts'
+import { deriveConfigView, getWizardState } from '../base/state/store.ts'
 import { t } from '../../i18n/index.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 
@@ -59,8 +65,11 @@ async function offerWrappedSettings(paste: Paste, placed: PlacedPaste | null): P
   applyEditorTextToConfig()
   const { config } = getWizardState()
   const { findWrappedSettings } = await import('./wrapped-settings.ts')
-  const wrappedSettings = await findWrappedSettings(paste, catalog)
-  if (!wrappedSettings || config !== getWizardState().config) return
+  const listFindings = (text: string): readonly Finding[] =>
+    deriveConfigView(applyPatch(config, buildTypedTextPatch(config, text, paste.text))).findings
+  const offer = await findWrappedSettings(paste, { catalog, listFindings })
+  if (!offer || config !== getWizardState().config) return
+  const isRefused = 'refusal' in offer
   const result: PlacedPaste =
     placed && placed.kind !== 'inserted'
       ? placed
@@ -68,10 +77,11 @@ async function offerWrappedSettings(paste: Paste, placed: PlacedPaste | null): P
           kind: 'inserted',
           text: insertAsText(paste),
           headline: t`Pasted as text.`,
-          sentence: t`It is not a values file, but contains settings.`,
+          sentence: isRefused ? offer.refusal : t`It is not a values file, but contains settings.`,
           choices: [],
         }
-  useLastPaste.setState({ paste, result, config, canUndo: result.text !== paste.text, wrappedSettings }, true)
+  const lastPaste = { paste, result, config, canUndo: result.text !== paste.text }
+  useLastPaste.setState(isRefused ? lastPaste : { ...lastPaste, wrappedSettings: offer }, true)
 }
 
 const replacesWholeFile = (paste: Paste): boolean => insertAsText({ ...paste, snippet: '' }).trim() === ''

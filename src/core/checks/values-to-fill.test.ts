@@ -75,3 +75,17 @@ test.each<readonly [name: string, text: string, open: readonly string[]]>([
   ],
   ['other comments', '# TO FILL IN: the host\n# b: to do\na: "# c: TO FILL IN"\n', []],
 ])('reads marks: %s', (_, text, open) => expect(openIn(text)).toEqual(open))
+
+test('a variable of a shell is a value to fill in only in the page, for a new virtual cluster', () => {
+  const statefulSet = {
+    persistence: { volumeClaim: { storageClass: '${STORAGE_CLASS}' } },
+    command: ['sh', '-c', 'exec ${PROGRAM}'],
+    annotations: { template: '{{ .Data.key }}', price: 'US$TEN' },
+  }
+  const config = applyPatch(defaultConfig, { overrides: { controlPlane: { statefulSet } } })
+  const upgrade = applyPatch(config, { release: { isUpgrade: true } })
+  const listHelp = (given: typeof config, isInWebPage: boolean) =>
+    version && derive(given, version, { isInWebPage }).valuesToFill.map(({ help }) => help)
+  expect(listHelp(config, true)).toEqual(['Replace ${STORAGE_CLASS} with its value'])
+  expect([listHelp(config, false), listHelp(upgrade, true)]).toEqual([[], []])
+})

@@ -5,7 +5,7 @@ import { type JsonObject, type Path, isEmptyValue } from '../text/json.ts'
 import { findTodoComments } from '../text/values/comments/todo-comments.ts'
 import { parseValuesDocumentCached } from '../text/values/read-document.ts'
 import { formatPath, getAtPath } from '../text/values/tree.ts'
-import { findOmittedSecrets, secretPlaceholder } from '../text/values/placeholders.ts'
+import { findOmittedSecrets, findPlaceholderPaths, secretPlaceholder } from '../text/values/placeholders.ts'
 import { findEnvVariableName } from '../text/values/env-variable-name.ts'
 
 // Finds the values that the user still has to fill in before a configuration can be installed. If the page
@@ -78,6 +78,21 @@ function findSecretsToFill(effectiveValues: JsonObject): readonly ValueToFill[] 
     }
   }
   return secretsToFill
+}
+
+/** Matches `${NAME}`, `$(command)`, and `$NAME` at the start. Elsewhere, that may be a part of a password. */
+const shellVariablePattern = /\$\{[^{}]+\}|\$\([^()]+\)|^\$[A-Z][A-Z0-9_]+\b/
+/** Below these keys, a container's own shell or program may replace a variable, or it is another tool's text. */
+const keysWithOwnVariables = new Set(['args', 'command', 'env', 'experimental', 'patches'])
+
+/** Finds the variables that a shell would have replaced, as in the text of a here-document. */
+export function findVariablesToFill(overrides: JsonObject): readonly ValueToFill[] {
+  return findPlaceholderPaths(overrides).flatMap((path) => {
+    const value = getAtPath(overrides, path)
+    const variable = typeof value === 'string' ? shellVariablePattern.exec(value)?.[0] : undefined
+    if (variable === undefined || path.some((key) => keysWithOwnVariables.has(key))) return []
+    return { path, title: formatPath(path), help: t`Replace ${variable} with its value` }
+  })
 }
 
 /**

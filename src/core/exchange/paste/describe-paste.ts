@@ -17,7 +17,7 @@ const maxOfferedPlaces = 3
 
 const clausesByRepair: Readonly<Record<SnippetRepair, () => string>> = {
   fence: () => t`removes the code fence`,
-  marks: () => t`removes the marks of a terminal, mail or diff`,
+  marks: () => t`keeps only the YAML of the pasted text`,
   characters: () => t`replaces special characters`,
   spaces: () => t`replaces no-break spaces`,
   tabs: () => t`replaces tabs`,

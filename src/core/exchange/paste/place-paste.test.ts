@@ -307,3 +307,31 @@ test.each([
     result: { text: 'telemetry:\n  machineID: a\n  enabled: false\n' },
   })
 })
+
+const etcdRequests = '           requests:\n-            cpu: 20m\n+            cpu: 200m\n'
+
+test.each([
+  { what: 'starts deep below its key', diff: `@@ -9,2 +9,2 @@ controlPlane:\n${etcdRequests}` },
+  {
+    what: 'starts at a key that the section also has',
+    diff: '@@ -9 +9,3 @@ controlPlane:\n         statefulSet:\n+          highAvailability:\n+            replicas: 3\n',
+  },
+  {
+    what: 'has a second hunk without its parents',
+    diff: '@@ -1,2 +1,3 @@ controlPlane:\n   statefulSet:\n+    labels: {a: b}\n@@ -20 +21,2 @@ controlPlane:\n     annotations:\n+      c: d\n',
+  },
+  { what: 'shows no indentation step', diff: '@@ -9 +9 @@ controlPlane:\n+    enabled: true\n' },
+])('a diff that $what is not merged', ({ diff }) => {
+  expect(paste('telemetry: {enabled: false}\n^', diff)).toMatchObject({ kind: 'inserted' })
+})
+
+test.each([
+  { indent: 2, lines: '   coredns:\n+    enabled: false\n', key: 'controlPlane', merged: 'coredns:' },
+  { indent: 4, lines: '     coredns:\n+        enabled: false\n', key: 'controlPlane', merged: 'coredns:' },
+  { indent: 4, lines: '+    encoding: json\n', key: 'logging', merged: 'encoding: json' },
+])('a diff with $indent spaces that starts directly below $key is merged', ({ lines, key, merged }) => {
+  expect(paste('telemetry: {enabled: false}\n^', `@@ -9 +9 @@ ${key}:\n${lines}`)).toMatchObject({
+    kind: 'merged',
+    text: expect.stringMatching(`${key}:\n +${merged}`),
+  })
+})

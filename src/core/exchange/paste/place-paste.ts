@@ -86,7 +86,9 @@ export function placePaste(
   if (isWholeFile && topLevel && topLevel.repairs.length === 0) return null
   const choices = isWholeFile ? [] : listChoices(offered, snippet, target)
   const place = isWholeFile && topLevel ? { ...topLevel, path: [] } : chosen
-  const result = place && mergeAt(place, snippet, target)
+  // Only the key in the hunk header is known, so the keys between it and the lines of the diff are missing.
+  const lacksParentKeys = snippet.hasHunkHeader && place?.known === 1 && place.misfits > 0
+  const result = place && !lacksParentKeys && mergeAt(place, snippet, target)
   if (!result) return insert(explainAlias(paste) ?? explainMissingPlace(snippet, offered, root), choices)
   // A key that only Kubernetes or a nested block lacks is a finding, and no reason to move the lines.
   const isSameAsText =
@@ -117,6 +119,11 @@ export function mayWrapSettings(paste: Paste, { schema }: Pick<Catalog, 'schema'
   return position !== 'block-string' || !staysInString(inspectInsertion(paste, root))
 }
 
+export interface WrappedValues {
+  readonly values: JsonObject
+  readonly valuesFileText: string | null
+}
+
 export interface WrappedSettings {
   readonly count: number
   readonly result: PlacedPaste
@@ -125,7 +132,7 @@ export interface WrappedSettings {
 /** Merges the values that the import has found in a pasted text, instead of that text. */
 export function mergeWrappedSettings(
   paste: Paste,
-  { values, valuesFileText }: { readonly values: JsonObject; readonly valuesFileText: string | null },
+  { values, valuesFileText }: WrappedValues,
   { schema, defaults }: Pick<Catalog, 'schema' | 'defaults'>,
 ): WrappedSettings | null {
   // The text has the comments, but its header would also bring a name and a chart version.

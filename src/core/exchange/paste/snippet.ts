@@ -42,6 +42,7 @@ export interface PastedSnippet {
   readonly removedLineCount: number
   /** What a diff removes, without marks and indentation. */
   readonly diffRemovals: readonly string[]
+  readonly hasHunkHeader: boolean
   /** Why there is no reading, if there is none. */
   readonly explainAt: (shape: Shape) => string | null
   readonly readAt: (shape: Shape) => (SnippetReading & ShapeMatch) | null
@@ -66,6 +67,7 @@ export function readSnippet(pastedText: string): PastedSnippet {
   const facts = {
     ...classifySnippet(text),
     diffRemovals: listDiffRemovals(pastedText, indentedLines),
+    hasHunkHeader: /^[> ]*@@ .* @@ \w/m.test(pastedText),
     isDamaged: cleaned.repairedDamage.length > 0,
     removedLineCount: lines.length - cleaned.textWithoutRemovedLines.split('\n').length,
   }

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { removeCommonIndent } from './indent.ts'
 import { isBlankLine, isKeyLine, type PasteRepairResult, repairEachLine } from './paste-repair.ts'
 
 // Removes the fences of a code block that were pasted along with a text. A fence is the mark that opens or
@@ -108,6 +109,20 @@ function closesFence(line: string, { isMarkdown, closingMark }: OpeningFence): b
 export function createClosingFenceTest(openingLine: string): ((line: string) => boolean) | null {
   const openingFence = parseOpeningFence(openingLine)
   return openingFence ? (line) => closesFence(line, openingFence) : null
+}
+
+/** Returns the content of each code block in a text. The last one may lack its closing fence. */
+export function listCodeBlocks(text: string): readonly string[] {
+  const blocks: string[][] = []
+  let openingFence: OpeningFence | null = null
+  for (const line of text.split('\n')) {
+    if (!openingFence) {
+      openingFence = parseOpeningFence(line)
+      if (openingFence) blocks.push([])
+    } else if (closesFence(line, openingFence)) openingFence = null
+    else blocks.at(-1)?.push(line)
+  }
+  return blocks.map((lines) => `${removeCommonIndent(lines).join('\n')}\n`)
 }
 
 /**

@@ -40,12 +40,50 @@ export function extractFileFromDiff(lines: readonly string[]): PasteRepairResult
   // If the first key is indented while other lines are not, the diff starts in the middle of a section.
   const isFirstKeyIndented = indentedLinePattern.test(fileLines[firstKeyIndex] ?? '')
   const lacksParentKeys = isFirstKeyIndented && fileLines.some((line) => unindentedContentPattern.test(line))
-  if (lacksParentKeys) {
-    const message = t`This diff shows only parts of the file, without the keys above line ${firstKeyIndex + 1}. Open the whole file instead.`
+  const orphanIndex = lacksParentKeys ? firstKeyIndex : findHunkWithoutParents(lines, fileLines)
+  if (orphanIndex >= 0) {
+    const message = t`This diff shows only parts of the file, without the keys above line ${orphanIndex + 1}. Open the whole file instead.`
     return { problemForUser: { message, line: diffStartLine } }
   }
   const message = t`This is a diff. Its marks and removed lines are not part of the file after the change.`
   return { lines: fileLines, repairedProblem: { message, line: diffStartLine } }
+}
+
+const contentLinePattern = /^\s*[^\s#]/
+const blockKeyPattern = /^\s*[^\s#-].*:\s*$/
+const measureIndent = (line: string): number => line.search(/\S/)
+
+/**
+ * A hunk header names only the top-level key. If a hunk starts deeper than directly below that key, it would
+ * get the keys of the lines before it as its parents. Returns the index of its first line, or -1.
+ */
+function findHunkWithoutParents(diffLines: readonly string[], fileLines: readonly string[]): number {
+  const starts: { readonly index: number; readonly hasTopLevelKey: boolean }[] = []
+  // Files are indented by 4 spaces at most, unless the diff shows otherwise.
+  let indentStep: number | undefined
+  let header: string | undefined
+  let previousLine: string | undefined
+  for (const [index, line] of fileLines.entries()) {
+    const context = hunkHeaderPattern.exec(diffLines[index] ?? '')?.groups?.['context']
+    if (context !== undefined) header = context
+    if (context !== undefined || !contentLinePattern.test(line)) continue
+    if (header !== undefined) {
+      const hasTopLevelKey = topLevelKeyWithoutValuePattern.test(header)
+      // Without any key before it, the text is placed like any other snippet.
+      if (hasTopLevelKey || previousLine !== undefined) starts.push({ index, hasTopLevelKey })
+    } else if (previousLine !== undefined && blockKeyPattern.test(previousLine)) {
+      const step = measureIndent(line) - measureIndent(previousLine)
+      if (step > 0) indentStep = Math.min(step, indentStep ?? step)
+    }
+    header = undefined
+    previousLine = line
+  }
+  const maxIndent = Math.max(2, indentStep ?? 4)
+  const orphan = starts.find(({ index, hasTopLevelKey }) => {
+    const line = fileLines[index] ?? ''
+    return measureIndent(line) > (hasTopLevelKey ? maxIndent : 0) || line.trimStart().startsWith('- ')
+  })
+  return orphan?.index ?? -1
 }
 
 function isDiffLine(line: string): boolean {
