@@ -3,7 +3,11 @@ import {
   findClusterComponentsInView,
   readClusterDataVolumes,
   diffValues,
+  getAtPath,
   isBackupJob,
+  isSameJson,
+  type Json,
+  setAtPath,
   isUneditedManifest,
   listHostManifestTexts,
   readBackupJobSettings,
@@ -194,12 +198,32 @@ function describeOverwrittenFields(event: AnswerEvent): string | null {
     // A value that came from the starting point is not the user's own.
     const wasEnteredByUser = oldValue !== undefined && differsFromStartingPoint(stateBefore.config, path)
     const fieldName = wasEnteredByUser ? nameFieldOnOtherStep(path, stepId) : null
-    if (fieldName !== null) fieldNames.add(fieldName)
+    if (fieldName !== null && !isUpdateOfSetUp(event, path, oldValue ?? null)) fieldNames.add(fieldName)
   }
   if (fieldNames.size === 0) return null
   const nameList = [...fieldNames].slice(0, maxNamedFields).join(', ')
   if (fieldNames.size > maxNamedFields) return t`your entries changed in ${nameList} and other settings`
   return t`your entry changed in ${nameList}`
+}
+
+/**
+ * A set-up keeps its own values up to date, such as the egress rules that a store needs, and leaves those of
+ * the user alone. So a change that it would make to the old value has overwritten no entry.
+ */
+function isUpdateOfSetUp({ stateBefore, stateAfter }: AnswerEvent, path: Path, oldValue: Json): boolean {
+  const { config } = stateAfter
+  const withOldValue = {
+    ...stateAfter,
+    config: { ...config, overrides: setAtPath(config.overrides, path, oldValue) },
+  }
+  return setUps.some(
+    ({ updateAfterChange }) =>
+      updateAfterChange &&
+      isSameJson(
+        getAtPath(updateAfterChange(stateBefore, withOldValue), path),
+        getAtPath(config.overrides, path),
+      ),
+  )
 }
 
 /** Checks whether `describeReplicasAndVolumes` already accounts for a changed setting. */

@@ -53,7 +53,7 @@ const kubernetesMinorQuestion: QuestionEntry = {
   questionId: 'kubernetes-minor',
   paths: [tagPath],
   title: 'Kubernetes version',
-  help: 'Independent of the host cluster.',
+  help: 'May differ from the host cluster’s, but not every combination is tested.',
   answers: ({ config, catalog }) => [
     ...suggestListedTags(config, catalog).map(({ value }) => ({ value, title: extractKubeMinor(value) })),
     { value: customTagAnswer, title: t`Other`, isUserDefined: true },

@@ -3,6 +3,7 @@ import { buildInstallationModel, judgeWorstCaseSurvival } from '../../../core/cl
 import { applyPatch, type JsonObject, type Config } from '../../../core/index.ts'
 import { clicked, firstVisit, inputOf, resultOf, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { podComponentPaths, type PodComponentId, getReplicasPath } from '../../form/pod-components.ts'
+import { summariseStep } from '../summaries.ts'
 import { zoneSwitch } from './zones.ts'
 
 const on = clicked(firstVisit(), 'zone-failure: on')
@@ -86,3 +87,9 @@ test('turned off in a file, the spread is preferred again', () =>
   expect(resultOf(clicked(applyPatch(on, { aside: [] }), 'zone-failure: off'))).toEqual(
     resultOf(firstVisit()),
   ))
+
+test('the step list continues only a tolerance with "or a zone", not an outage', () => {
+  const describe = (config: Config) => summariseStep('high-availability', viewOf(config), config)
+  expect(describe(on)).toContain('Tolerates one failed node, or a zone')
+  expect(describe(applyPatch(on, { cluster: { nodes: 1 } }))).not.toContain('or a zone')
+})

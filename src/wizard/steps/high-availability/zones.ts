@@ -2,6 +2,7 @@ import {
   buildInstallationModel,
   countPodsNeededToServe,
   isZoneSurvivalGuaranteed,
+  judgeWorstCaseSurvival,
   listApiAndDnsWorkloads,
 } from '../../../core/cluster/failures/index.ts'
 import { requiredZoneCount, type DerivedView, type Config, type Edit } from '../../../core/index.ts'
@@ -10,6 +11,7 @@ import { podComponentPaths, type PodComponentId } from '../../form/pod-component
 import type { QuestionEntry, FormState } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
 import { defineSpreadQuestion } from '../scheduling/topology-spread.ts'
+import { findMissedFailureTolerance } from './failures.ts'
 
 // The switch "Also survive the failure of a zone". It requires the pods of the control plane, etcd and
 // CoreDNS to spread over 3 zones. While it is off, that spread is only preferred.
@@ -25,8 +27,9 @@ export const zoneSwitch = defineSwitch(
     title: 'Also survive the failure of a zone',
     help: 'Needs nodes in 3 zones. Existing volumes do not move.',
     explainUnavailable: explainZoneObstacle,
-    // This continues a text such as "Tolerates one failed node".
-    describeForStepList: ({ config, view }) => (isZoneSwitchOn(config, view) ? t`or a zone` : ''),
+    // This continues a text such as "Tolerates one failed node", but not "The API is down".
+    describeForStepList: ({ config, view }) =>
+      isZoneSwitchOn(config, view) && toleratesNodeFailures(config, view) ? t`or a zone` : '',
   },
   isZoneSwitchOn,
   buildZoneSwitchEdits,
@@ -40,6 +43,14 @@ function isZoneSwitchOn(config: Config, view: DerivedView): boolean {
   const installation = buildInstallationModel(config, view)
   const arePodsSpread = installation !== null && isZoneSurvivalGuaranteed(installation)
   return arePodsSpread && explainZoneObstacle(config, view) === null
+}
+
+function toleratesNodeFailures(config: Config, view: DerivedView): boolean {
+  const installation = buildInstallationModel(config, view)
+  if (!installation || view.outage || view.nodeShortage) return false
+  return (
+    judgeWorstCaseSurvival(installation).tone === 'ok' && findMissedFailureTolerance(installation) === null
+  )
 }
 
 /**

@@ -190,7 +190,7 @@ function getInternetNote(config: Config, view: DerivedView): string | null {
   if (platform === 'aks')
     return t`Without it, downloads and cloud APIs fail. Port 53 stays open to every address, because Cilium cannot select LocalDNS by its address.`
   return platform === 'eks' || platform === 'gke'
-    ? t`Without it, downloads and cloud APIs fail. Port 53 stays open to private addresses, because that of the resolver depends on the cluster.`
+    ? t`Without it, downloads and cloud APIs fail. DNS (port 53) stays open to all private addresses, because the DNS server’s address differs between clusters.`
     : t`Without it, downloads and cloud APIs fail. Nodes still pull images, and public names still resolve.`
 }
 

@@ -60,8 +60,7 @@ const nodeManagerQuestion: QuestionEntry = {
   // whether it has.
   dependsOnPaths: ['controlPlane.backingStore'],
   title: 'Nodes are managed by',
-  // "Each" refers to the two answers.
-  help: 'Each accepts other labels.',
+  help: 'Decides which node labels the wizard selects by.',
   when: (config, view) => {
     const nodesAnswer = readNodesAnswer({ config, view })
     const needsNodeLabels = nodesAnswer === 'pool' || nodesAnswer === 'no-spot'
