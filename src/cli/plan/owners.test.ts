@@ -29,6 +29,25 @@ const apps =
     'root.yaml': root(policy),
     'apps/all.yaml': names.map((name) => argo('Application', `${name}, ${metadata}`, chart)).join(''),
   })
+/** Each Application is installed by a parent of its own, which is removed with it. */
+const appsWithParents =
+  (syncOptions: string) =>
+  (names: readonly string[]): Files => ({
+    'root.yaml': root(pruning),
+    'apps/all.yaml': names
+      .map((name) => argo('Application', `parent-${name}, ${finalizer}`, `source: {path: ${name}}`))
+      .join(''),
+    ...Object.fromEntries(
+      names.map((name) => [
+        `${name}/app.yaml`,
+        argo(
+          'Application',
+          `${name}, ${finalizer}, annotations: {argocd.argoproj.io/sync-options: ${syncOptions}}`,
+          chart,
+        ),
+      ]),
+    ),
+  })
 const kustomization = (name: string, spec: string): string =>
   object(
     'kustomize.toolkit.fluxcd.io/v1',
@@ -83,6 +102,8 @@ test.each([
     'has Prune=false',
     apps(pruning, `${finalizer}, annotations: {argocd.argoproj.io/sync-options: Prune=false}`),
   ],
+  ['Argo CD will uninstall', appsWithParents('Prune=false')],
+  ['has Delete=false', appsWithParents('Delete=false')],
   ['Argo CD will uninstall', rendered],
   ['Flux will uninstall', flux('prune: true')],
   ['Kustomization eu has prune: false', flux('prune: false')],
