@@ -29,7 +29,7 @@ const takeOverRetryMs = 3000
 async function install(): Promise<void> {
   const isFirstScreenCached = await fillCache(environment, environment.precache.firstScreenFiles)
   if (!isFirstScreenCached) throw new Error('The page could not be kept')
-  // Workers up to 1.8.0 serve their page although its parts are missing, and that page cannot offer an update.
+  // Workers up to 1.8.0 serve their page even without its parts, and that page cannot offer an update.
   if (!(await isActiveCacheIncomplete())) return
   void self.skipWaiting()
   // Chromium postpones the switch if the old worker gets a request at that moment.

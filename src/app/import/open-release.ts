@@ -143,7 +143,7 @@ function describeWhatRunsNow(
   return { ...previousWithoutFileText, label }
 }
 
-/** Returns null unless the editor's text can replace the opened file: it must consist of vCluster's values. */
+/** The editor's text can replace only a file that consists of vCluster's values. Null for any other. */
 function readValuesFileName({ imported, files, label }: ParsedImport): string | null {
   const isEditorFile = imported.isValuesFile && imported.wrapperKey === undefined && label === undefined
   // macOS writes an umlaut as two characters.

@@ -82,7 +82,7 @@ function findSecretsToFill(effectiveValues: JsonObject): readonly ValueToFill[] 
 
 /** Matches `${NAME}`, `$(command)`, and `$NAME` at the start. Elsewhere, that may be a part of a password. */
 const shellVariablePattern = /\$\{[^{}]+\}|\$\([^()]+\)|^\$[A-Z][A-Z0-9_]+\b/
-/** Below these keys, a container's own shell or program may replace a variable, or it is another tool's text. */
+/** Below these keys, a container or another tool may replace a variable itself. */
 const keysWithOwnVariables = new Set(['args', 'command', 'env', 'experimental', 'patches'])
 
 /** Finds the variables that a shell would have replaced, as in the text of a here-document. */

@@ -41,7 +41,7 @@ export interface Draft {
   /** The time of the last change, in milliseconds since 1970; null if the stored time is not valid. */
   readonly savedAtMs: number | null
   readonly config: Config
-  /** The user has not edited it, so its source can be opened again. Releases up to 1.8.0 did not store this. */
+  /** The user has not edited it. Drafts up to 1.8.0 lack this mark, and count as edited. */
   readonly isOnlyOpened?: true
 }
 

@@ -7,8 +7,8 @@ import { mergeWrappedSettings, type WrappedValues } from './place-paste.ts'
 export { listCodeBlocks } from '../../text/paste/code-block.ts'
 
 /**
- * Merges the values of several code blocks into one file, in order. A block must only add to the earlier ones.
- * Null if a block has no setting of the chart.
+ * Merges the values of several code blocks into one file, in order. A block must only add to the earlier
+ * ones. Null if a block has no setting of the chart.
  */
 export function combineBlocks(
   blocks: readonly WrappedValues[],
