@@ -60,7 +60,7 @@ export function describeChartDoubt(catalog: Catalog): string | null {
     isConfirmedByPackage(chartVersion)
   )
     return null
-  return t`These manifests were not compared with the published chart ${chartVersion}, so Helm may render them differently. To see what it will install, run helm template.`
+  return t`These manifests were not compared with chart ${chartVersion} and may differ. Check them with helm template.`
 }
 
 /** An unseen patch release after the built-in one may have settings of later charts. */
