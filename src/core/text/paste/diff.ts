@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { measureIndent } from '../basics.ts'
 import { isBlankLine, isKeyLine, type PasteRepairResult } from './paste-repair.ts'
 
 // Turns a pasted diff of a values file into the file after the change.
@@ -51,7 +52,6 @@ export function extractFileFromDiff(lines: readonly string[]): PasteRepairResult
 
 const contentLinePattern = /^\s*[^\s#]/
 const blockKeyPattern = /^\s*[^\s#-].*:\s*$/
-const measureIndent = (line: string): number => line.search(/\S/)
 
 /**
  * A hunk header names only the top-level key. If a hunk starts deeper than directly below that key, it would
