@@ -13,6 +13,7 @@ import type { AcceptedFinding } from './checks/team/team-policy.ts'
 import { memoizeRecent } from './text/memoize-recent.ts'
 import { computeEffectiveValues, minimiseOverrides } from './text/values/coalesce.ts'
 import type { Outage } from './cluster/failures/outage.ts'
+import type { InstallationModel } from './cluster/failures/installation.ts'
 
 // Defines the view that is derived from a config, and computes the cheap part of it: the merged values.
 
@@ -49,6 +50,8 @@ export interface DerivedView {
   /** Pods that no node of the host cluster can run; null if all of them run, as far as it is known. */
   readonly nodeShortage: NodeShortage | null
   readonly outage: Outage | null
+  /** The pods on their nodes, with the outage. Null if nothing is rendered; missing unless `derive` ran. */
+  readonly installation?: InstallationModel | null
 }
 
 /**

@@ -87,7 +87,8 @@ export function derive(
 
   // 3. Run the rules. A team's policy then sets aside the findings that were accepted.
   const environmentWithFile = { ...environment, valuesFileText: environment.valuesFileText ?? valuesYaml }
-  const ruleInput = buildRuleInput(config, chart, environmentWithFile, renderedConfig)
+  const installation = buildInstallationModel(config, { manifests, effectiveValues })
+  const ruleInput = { ...buildRuleInput(config, chart, environmentWithFile, renderedConfig), installation }
   const allRules = team ? [...rulesToRun, ...team.rules] : rulesToRun
   const ruleFindings = adaptFindingsToUnseenPatch(
     flagFindingsAboutValuesToFill(runRules(ruleInput, allRules), valuesToFill),
@@ -110,8 +111,11 @@ export function derive(
 
   // 4. Check the host cluster. The deployment modes, Standalone and Docker, have none.
   const hasHostCluster = !ruleInput.deploymentMode
-  const installation = hasHostCluster ? buildInstallationModel(config, { manifests, effectiveValues }) : null
-  const nodeShortage = findNodeShortage(config, { manifests, effectiveValues }, installation)
+  const outage = findOutage(activeFindings, { isChange: config.cluster.previous !== null })
+  const installationWithOutage = installation && { ...installation, outage }
+  const nodeShortage = hasHostCluster
+    ? findNodeShortage(config, { manifests, effectiveValues }, installationWithOutage)
+    : null
   const hostCheckResults = hasHostCluster
     ? [
         ...checkHostCluster(config, renderedConfig, ruleInput, setUps),
@@ -139,7 +143,8 @@ export function derive(
     valuesToFill,
     runningChanges: ruleInput.changes ?? null,
     nodeShortage,
-    outage: findOutage(activeFindings, { isChange: config.cluster.previous !== null }),
+    outage,
+    installation: installationWithOutage,
   }
 }
 

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { type InstallationModel, describeUncheckedRoom } from '../../core/cluster/failures/index.ts'
+import { type InstallationModel, describeHostAssumptions } from '../../core/cluster/failures/index.ts'
 import { type Footprint, planMachines, type Readiness, assessReadiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { createSharedSelector, useDeferredSelector } from '../base/state/store.ts'
@@ -115,7 +115,7 @@ const PodDiagram = memo(function PodDiagram({
   return (
     <DiagramFrame
       headline={chooseHeadline()}
-      assumption={canSimulate && !failure ? describeUncheckedRoom(currentInstallation) : null}
+      assumption={canSimulate && !failure ? describeHostAssumptions(currentInstallation) : null}
       headlineButton={drawing && <WhatIfButton clearFailure={simulation.clearFailure} />}
       isStale={hasValuesError || !hasCurrentPods}
       isBusy={readiness.state === 'loading'}

@@ -78,9 +78,15 @@ interface HeadlineProps {
 }
 
 function Headline({ headline: { tone, title }, shouldAnnounce }: HeadlineProps): React.JSX.Element {
+  // The cause of a simulated failure is the user's click.
+  const hasCause = tone !== 'ok' && !shouldAnnounce
   return (
     <p aria-live={shouldAnnounce ? 'polite' : undefined}>
-      {tone === 'plain' ? title : <StatusText tone={tone}>{title}</StatusText>}
+      {tone === 'plain' ? (
+        title
+      ) : (
+        <StatusText tone={tone}>{hasCause ? <a href="#findings">{title}</a> : title}</StatusText>
+      )}
     </p>
   )
 }

@@ -10,6 +10,7 @@ import {
   type Pod,
   listDirectlyFailedPodNames,
   type SchedulableNode,
+  assumedZonePrefix,
 } from '../../core/cluster/failures/index.ts'
 import { isNumberedNode } from './failure-titles.ts'
 import { findLostQuorum } from './headline.ts'
@@ -143,7 +144,8 @@ function chooseShownNodes(
 
 function buildNodeColumn(node: SchedulableNode, context: GridContext): GridColumn {
   const { installation, pods, failure, onSelectFailure } = context
-  const zoneName = installation.zones.length > 1 ? node.zone : null
+  const zoneName =
+    installation.zones.length > 1 && !node.zone?.startsWith(assumedZonePrefix) ? node.zone : null
   const hasNodeFailed = failure !== null && listFailedNodes(failure).includes(node.name)
   const isDrain = failure?.kind === 'drain'
   const failureLabel = isDrain ? messages.nodeDrained() : messages.nodeDown()

@@ -7,6 +7,7 @@ import {
   isSameFailure,
   listFailedNodes,
   type InstallationModel,
+  describeHostAssumptions,
 } from '../../core/cluster/failures/index.ts'
 import type { Readiness } from '../../core/index.ts'
 import { Button, ButtonLink, joinClassNames } from '../../ui/Button.tsx'
@@ -77,7 +78,12 @@ export default function WhatIf(): React.JSX.Element {
     : whatIfMessages.worstPlacementIntro()
   return (
     <div className={styles['view']}>
-      <PageHeader title={title} introduction={simulatedInstallation ? introduction : null} />
+      <PageHeader
+        title={title}
+        introduction={
+          simulatedInstallation && `${introduction} ${describeHostAssumptions(simulatedInstallation)}.`
+        }
+      />
       {outage && <ObstacleNotice {...outage} />}
       {simulatedInstallation ? (
         <Simulation

@@ -1,6 +1,5 @@
 import {
   type Failure,
-  buildInstallationModel,
   listFailedNodes,
   type InstallationModel,
   listDirectlyFailedPodNames,
@@ -18,7 +17,7 @@ interface FailureSelection {
   readonly selectFailure: (failure: Failure | null) => void
 }
 
-const selectInstallation = createSharedSelector(({ config, view }) => buildInstallationModel(config, view))
+const selectInstallation = createSharedSelector(({ view }) => view.installation ?? null)
 
 /**
  * Returns the planned pods and the nodes on which they can run. It is null while the chart's templates are

@@ -58,6 +58,7 @@ export function findDefaultAnswer(question: QuestionEntry, state: WizardState): 
     ...state.view,
     effectiveValues: state.catalog.defaults,
     minimalOverrides: {},
+    installation: null,
   }
   return question.read({ ...state, view: viewWithoutOverrides })
 }

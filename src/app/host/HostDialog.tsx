@@ -20,6 +20,7 @@ import HostSummary from './HostSummary.tsx'
 import { type ExpectedKubectlContent, parseHostOutput } from './read-output.ts'
 import { manualFactMessages, hostCheckMessages as messages } from './host-messages.ts'
 import { buildAddHostFactsPatch } from '../../wizard/actions/host-facts-patches.ts'
+import { getPasteControlId } from './changed-values.ts'
 
 // The dialog "Host cluster". It lists what the configuration requires of the host cluster, reads facts from
 // pasted kubectl output, and lets the user enter facts by hand. A second variant reads which virtual clusters
@@ -52,8 +53,8 @@ function HostFactsDialog({ onClose }: Pick<HostDialogProps, 'onClose'>): React.J
   )
   return (
     <Dialog title={messages.title()} onClose={onClose} actions={doneButton} isWide>
-      {hasHostCluster && <HostRequirementList />}
       {hasHostCluster && <KubectlOutputForm expectedContent="host-facts" />}
+      {hasHostCluster && <HostRequirementList />}
       <Group title={manualFactMessages.title()} hideTitle={isOnlyGroupInDialog}>
         <ManualHostFacts />
       </Group>
@@ -94,6 +95,10 @@ function KubectlOutputForm(props: KubectlOutputFormProps): React.JSX.Element {
       <h3>
         <label htmlFor={id}>{messages.pasteOutput()}</label>
       </h3>
+      <p id={`${id}-help`} className={styles['privacy']}>
+        {messages.outputStaysInBrowser()}{' '}
+        {shouldListVirtualClusters ? messages.commandScopeForRunningCluster() : messages.commandScope()}
+      </p>
       <textarea
         id={id}
         ref={markAutofocus}
@@ -119,10 +124,6 @@ function KubectlOutputForm(props: KubectlOutputFormProps): React.JSX.Element {
       <output>
         <HostSummary />
       </output>
-      <p id={`${id}-help`}>
-        {messages.outputStaysInBrowser()}{' '}
-        {shouldListVirtualClusters ? messages.commandScopeForRunningCluster() : messages.commandScope()}
-      </p>
     </div>
   )
 }
@@ -145,7 +146,7 @@ function useKubectlOutputField({ expectedContent, onFactsRead }: KubectlOutputFo
   }
   const submit = handleSubmit((parsedFields) => {
     const facts: HostFacts = parsedFields.output
-    dispatchEdit((config) => buildAddHostFactsPatch(config, facts, Date.now()))
+    addHostFacts(facts)
     reset()
     onFactsRead?.(facts)
   })
@@ -155,6 +156,13 @@ function useKubectlOutputField({ expectedContent, onFactsRead }: KubectlOutputFo
     changeOutputText,
     submit,
   }
+}
+
+function addHostFacts(facts: HostFacts): void {
+  const pasteTimeMs = Date.now()
+  dispatchEdit((config) => buildAddHostFactsPatch(config, facts, pasteTimeMs), {
+    controlId: getPasteControlId(pasteTimeMs),
+  })
 }
 
 /** Checks for an input type such as `insertFromPaste` or `insertFromDrop`. */

@@ -13,10 +13,16 @@ import {
 import styles from './HostSummary.module.css'
 import { hostCheckMessages as messages } from './host-messages.ts'
 import { buildRemoveHostFactsPatch } from '../../wizard/actions/host-facts-patches.ts'
+import { Prose } from '../../ui/Prose.tsx'
+import { StatusText } from '../../ui/Panel.tsx'
+import { describeChangedValues, getPasteControlId } from './changed-values.ts'
+import { useReadiness } from '../base/state/readiness.ts'
+import { useRecentAnswer } from '../base/state/recent-answers.ts'
 
 /**
  * Summarises in one line the facts that were read from the host cluster with kubectl, and their age. Below
- * that line, it lists the user's answers that differ from the facts, and the facts that are still unknown.
+ * that line, it lists the status, the values that the facts changed, the user's answers that differ from the
+ * facts, and the facts that are still unknown.
  */
 export default function HostSummary(): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
@@ -25,7 +31,15 @@ export default function HostSummary(): React.JSX.Element | null {
   const lastRead = hostFacts?.reading
   // React requires that the hook is always called. Without `lastRead`, the age is not shown.
   const ageMs = useAgeMs(lastRead?.at ?? 0)
+  const readiness = useReadiness()
+  const mismatch = useWizard(
+    ({ view }) => view.findings.find(({ rule }) => rule === 'platform-mismatch')?.message,
+  )
+  const lastPaste = useRecentAnswer([getPasteControlId(lastRead?.at ?? 0)])
   if (!hostFacts) return null
+  const changeTexts = lastPaste
+    ? describeChangedValues(lastPaste.stateBefore.config, lastPaste.stateAfter.config)
+    : []
   const differingAnswersText = describeDifferingAnswers(userAnswers, hostFacts)
   const unknownFactsText = describeUnknownHostFacts(hostFacts)
   return (
@@ -43,6 +57,17 @@ export default function HostSummary(): React.JSX.Element | null {
           {messages.forget()}
         </Button>
       </div>
+      <p>
+        <StatusText tone={readiness.tone}>
+          {[readiness.title, readiness.detail].filter(Boolean).join('. ')}
+        </StatusText>
+      </p>
+      {mismatch && <p>{mismatch}</p>}
+      {changeTexts.map((text) => (
+        <p key={text}>
+          <Prose text={text} />
+        </p>
+      ))}
       {differingAnswersText && <p>{messages.overriddenByAnswers(differingAnswersText)}</p>}
       {unknownFactsText && <p>{messages.unknownFacts(unknownFactsText)}</p>}
     </div>

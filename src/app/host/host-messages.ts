@@ -23,8 +23,7 @@ export const hostCheckMessages = {
   checkButton: () => t`Check the host cluster`,
   virtualClusterOutputError: () =>
     t`These are the nodes of a virtual cluster, not those of its host. Run "vcluster disconnect", then run the command again.`,
-  noConnectionError: () =>
-    t`kubectl could not read the cluster. Run the command where "kubectl get nodes" works, and paste its output.`,
+
   unreadableOutputError: () =>
     t`This is not the output of the command, or a part of it is missing. Run the command again, and paste everything that it prints.`,
   checkedCluster: (cluster: string) => t`Checked: ${cluster}`,

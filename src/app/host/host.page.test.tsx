@@ -153,3 +153,24 @@ test('fields suggest the classes of the cluster', async () => {
   await page.user.click(list.getByRole('option', { name: /^dynamic-rwo/ }))
   expect(page.values()).toContain('storageClass: dynamic-rwo')
 })
+
+const printNode = (version: string) =>
+  `NAME  STATUS  ROLES   AGE  VERSION\nn1    Ready   <none>  1d   ${version}\n`
+
+test('nodes of another platform are a warning, and a changed class is named with its reason', async () => {
+  const page = await visitPage()
+  await open(page)
+  await page.user.selectOptions(dialog().getByRole('combobox', { name: 'Platform' }), 'gke')
+  await page.user.type(dialog().getByRole('textbox', { name: 'Nodes' }), '3')
+  await paste(page, printNode('v1.36.1-eks-abc'))
+  await waitFor(() =>
+    expect(screen.getByRole('dialog').textContent).toMatch(/You chose GKE, but the nodes are those of EKS/),
+  )
+  dialog().getByText('The storage class dynamic-rwo exists')
+  await paste(page, printNode('v1.34.1-gke.1'))
+  await waitFor(() =>
+    expect(screen.getByRole('dialog').textContent).toMatch(
+      /is now premium-rwo. dynamic-rwo needs Kubernetes 1.35/,
+    ),
+  )
+})

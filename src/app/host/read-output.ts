@@ -1,12 +1,8 @@
-import { type HostFacts, parseKubectlOutput } from '../../core/cluster/host/index.ts'
+import { type HostFacts, parseKubectlOutput, explainMissingFacts } from '../../core/cluster/host/index.ts'
 import type { Parsed } from '../../core/index.ts'
 import { hostCheckMessages as messages } from './host-messages.ts'
 
 // Parses the kubectl output that the user pastes into the dialog "Host cluster".
-
-/** Matches the errors that kubectl or the shell prints instead of objects. */
-const kubectlErrorPattern =
-  /connection to the server|unable to connect|no route to host|i\/o timeout|must be logged in|unauthorized|forbidden|command not found|not recognized/i
 
 /** What the output must contain: any fact about the host cluster, or the list of its virtual clusters. */
 export type ExpectedKubectlContent = 'host-facts' | 'virtual-clusters'
@@ -19,8 +15,7 @@ export function parseHostOutput(text: string, expectedContent: ExpectedKubectlCo
   const wasRunInVirtualCluster = facts.isVirtual
   if (wasRunInVirtualCluster) return { ok: false, reason: messages.virtualClusterOutputError() }
   if (hasExpectedContent(facts, expectedContent)) return { ok: true, value: facts }
-  if (kubectlErrorPattern.test(text)) return { ok: false, reason: messages.noConnectionError() }
-  return { ok: false, reason: messages.unreadableOutputError() }
+  return { ok: false, reason: explainMissingFacts(text) ?? messages.unreadableOutputError() }
 }
 
 function hasExpectedContent(facts: HostFacts, expectedContent: ExpectedKubectlContent): boolean {

@@ -1,7 +1,7 @@
-import { Fragment } from 'react'
+import { Fragment, useState } from 'react'
 import type { ChecklistRow, Script } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
-import { useWizard, type WizardState } from '../base/state/store.ts'
+import { useWizard, type WizardState, useDeepEqualSelector } from '../base/state/store.ts'
 import { useExportOptions } from '../base/export/export-options.ts'
 import { ScriptBlock } from './ScriptBlock.tsx'
 import styles from './InstallSteps.module.css'
@@ -22,15 +22,59 @@ const textsByStatus = {
 
 type RequirementStatus = keyof typeof textsByStatus
 
-export const HostChecklist = ({ rows }: { readonly rows: readonly ChecklistRow[] }): React.JSX.Element => (
-  <div className={styles['checklist']}>
-    {rows.map((row) => (
-      <RequirementRow key={row.id} row={row} />
-    ))}
-  </div>
-)
+const maxUnfoldedOpenRows = 3
 
-function RequirementRow({ row }: { readonly row: ChecklistRow }): React.JSX.Element {
+interface HostChecklistProps {
+  readonly rows: readonly ChecklistRow[]
+  /** False for rows that are steps, and must come before the installation. */
+  readonly canFold?: boolean
+}
+
+export function HostChecklist({ rows, canFold = false }: HostChecklistProps): React.JSX.Element {
+  const openIds = useDeepEqualSelector((state) =>
+    rows.filter((row) => isOnlyUnchecked(row, state)).map(({ id }) => id),
+  )
+  // Once the user confirms a row, the rows keep their places, so that none moves under the hand.
+  const [pinnedIds, setPinnedIds] = useState<readonly string[] | null>(null)
+  const missingIds = useDeepEqualSelector((state) =>
+    rows.filter((row) => getRequirementStatus(row, state) === 'missing').map(({ id }) => id),
+  )
+  const foldedIds = pinnedIds ?? (canFold && openIds.length > maxUnfoldedOpenRows ? openIds : [])
+  const foldedRows = rows.filter(({ id }) => foldedIds.includes(id) && !missingIds.includes(id))
+  const renderRow = (row: ChecklistRow) => (
+    <RequirementRow key={row.id} row={row} onConfirm={() => setPinnedIds(foldedIds)} />
+  )
+  return (
+    <div className={styles['checklist']}>
+      {rows.filter((row) => !foldedRows.includes(row)).map(renderRow)}
+      {foldedRows.length > 0 && (
+        <details>
+          <summary>
+            <span>{t`${foldedRows.length} requirements`}</span> <small>{textsByStatus.open()}</small>
+          </summary>
+          <div className={styles['checklist']}>{foldedRows.map(renderRow)}</div>
+        </details>
+      )}
+    </div>
+  )
+}
+
+function isOnlyUnchecked(row: ChecklistRow, state: WizardState): boolean {
+  // Without this check, the installation could overwrite another one.
+  if (row.id === 'free-name') return false
+  const clearsWarning = state.view.findings.some(
+    ({ clearedByCheckId, severity }) => clearedByCheckId === row.id && severity !== 'info',
+  )
+  return !clearsWarning && ['open', 'each'].includes(getRequirementStatus(row, state))
+}
+
+function RequirementRow({
+  row,
+  onConfirm,
+}: {
+  readonly row: ChecklistRow
+  readonly onConfirm: () => void
+}): React.JSX.Element {
   const status = useWizard((state) => getRequirementStatus(row, state))
   const canConfirm = useWizard(
     ({ view }) =>
@@ -52,7 +96,11 @@ function RequirementRow({ row }: { readonly row: ChecklistRow }): React.JSX.Elem
               type="checkbox"
               aria-label={`${t`I have checked this`}: ${row.title}`}
               checked={status === 'confirmed'}
-              onChange={({ target }) => (target.checked ? addConfirmedCheck : removeConfirmedCheck)(row.id)}
+              onChange={({ target }) => {
+                onConfirm()
+                if (target.checked) addConfirmedCheck(row.id)
+                else removeConfirmedCheck(row.id)
+              }}
             />
             {t`I have checked this`}
           </label>

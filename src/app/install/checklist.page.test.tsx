@@ -44,3 +44,15 @@ test('a Role that we cannot see counts as missing until its row is confirmed', a
   fireEvent.click(checkbox)
   await waitFor(() => expect(getWizardState().view.outage).toBeTruthy())
 })
+
+test('more than three unchecked rows fold, but not one whose confirmation clears a warning', async () => {
+  const overrides = {
+    exportKubeConfig: { additionalSecrets: [{ name: 'a', namespace: 'argocd' }] },
+    controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass: 'gp3' } } } },
+  }
+  const cluster = { ...defaultConfig.cluster, platform: 'eks' } as const
+  await openPage({ config: { ...defaultConfig, overrides, cluster }, at: 'install' })
+  const fold = (await screen.findByText(/^\d requirements$/)).closest('details')
+  expect(fold?.contains(screen.getByText('The storage class gp3 exists'))).toBe(true)
+  expect(fold?.contains(screen.getByLabelText(/^I have checked this: .* Role in argocd/))).toBe(false)
+})

@@ -71,7 +71,8 @@ export const clusterCommand = defineCommand({
       await io.out(`${commandsToRunByHand}\n`)
       return 0
     }
-    const facts = await readHostFactFiles(io, kubectlOutputFiles)
+    const { facts, cause } = await readHostFactFiles(io, kubectlOutputFiles)
+    if (cause !== null) io.err(`${cause}\n`)
     return checkAndReport(io, facts, options, notKubectlMessage)
   },
 })

@@ -3,6 +3,8 @@ import {
   type HostNode,
   type RunningVirtualCluster,
   listUsableHostNodes,
+  hasAutomaticNodeProvisioning,
+  platformTitles,
 } from '../../core/cluster/host/index.ts'
 import { formatColumns, toPrintableLine } from '../safe-text.ts'
 import { pluralSuffix } from '../../i18n/index.ts'
@@ -10,19 +12,6 @@ import { findKindToShow } from '../../core/index.ts'
 
 // The text that the command `cluster` prints: what we learned about the host cluster from the output of
 // kubectl.
-
-const platformTitles: Readonly<Record<NonNullable<HostFacts['platform']>, string>> = {
-  eks: 'EKS',
-  gke: 'GKE',
-  aks: 'AKS',
-  openshift: 'OpenShift',
-  'bare-metal': 'Bare metal',
-  k3s: 'k3s',
-  rke2: 'RKE2',
-  talos: 'Talos',
-  kind: 'kind',
-  other: 'Another platform',
-}
 
 type Row = readonly string[]
 type HostObject<Kind extends 'storageClasses' | 'namespaces' | 'quotas'> = NonNullable<
@@ -93,7 +82,8 @@ export function summarizeFacts(facts: HostFacts): string {
   const zoneCount = new Set(nodes.flatMap(({ zone }) => zone ?? [])).size
   const zonesSuffix = zoneCount > 0 ? ` in ${formatCount(zoneCount, 'zone')}` : ''
   parts.push(formatCount(nodes.length, 'node') + zonesSuffix)
-  return `${parts.join(', ')}. ${describeUsableNodes(nodes, listUsableHostNodes(facts) ?? [])}`
+  const growthNote = hasAutomaticNodeProvisioning(facts) ? ' Nodes are added on demand.' : ''
+  return `${parts.join(', ')}. ${describeUsableNodes(nodes, listUsableHostNodes(facts) ?? [])}${growthNote}`
 }
 
 /**
@@ -204,7 +194,7 @@ function describeUnreadyPods({ pods }: RunningVirtualCluster): string {
   return descriptions.join(', ')
 }
 
-function describeUnreadKinds(facts: HostFacts): string {
+export function describeUnreadKinds(facts: HostFacts): string {
   const kinds = Object.keys(kindTitles) as (keyof typeof kindTitles)[]
   const unreadTitles = kinds.filter((kind) => facts[kind] === null).map((kind) => kindTitles[kind])
   return unreadTitles.length === 0 ? '' : `Not read: ${unreadTitles.join(', ')}\n`

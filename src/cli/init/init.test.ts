@@ -49,3 +49,14 @@ test('the command and the library keep a password in the file', async () => {
     valuesToFill: [],
   })
 })
+
+test.each([
+  {
+    text: 'NAME  STATUS  ROLES   AGE  VERSION\nn1    Ready   <none>  1d   v1.34.1-eks-a\n',
+    message: /Not read: storage classes.*\nassumed: the storage class gp3/,
+  },
+  { text: 'error: You must be logged in to the server (Unauthorized)\n', message: /host: .*Unauthorized/ },
+  { text: 'apiVersion: v1\nitems:\n- a: b\n\tkind: Node\n', message: /host: .*line 4/ },
+])('init --cluster says what it could not read: $message', async ({ text, message }) => {
+  expect((await runLine('small --cluster host', { host: text })).err).toMatch(message)
+})

@@ -1,8 +1,14 @@
-import { type HostFacts, parseKubectlOutput, mergeHostFacts } from '../../core/cluster/host/index.ts'
+import {
+  type HostFacts,
+  parseKubectlOutput,
+  mergeHostFacts,
+  explainMissingFacts,
+} from '../../core/cluster/host/index.ts'
 import { type PathOrText, type ReadingIo } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import { summarizeFacts } from '../cluster/describe-facts.ts'
 import { readPathOrText, getInputName } from './read-input.ts'
+import { toPrintableLine } from '../safe-text.ts'
 
 // Reads the files of `--cluster`. They contain output of kubectl about the host cluster, such as its nodes
 // and storage classes.
@@ -35,13 +41,15 @@ export async function loadHostFactsAndPrintSummary(
   if (isStandardInputUsedTwice) {
     throw new UsageError('standard input can be the facts or the values file, not both')
   }
-  const facts = await readHostFactFiles(io, factFiles)
+  const { facts, cause } = await readHostFactFiles(io, factFiles)
   const fileNames = factFiles.map(getInputName).join(', ')
   if (!hasFacts(facts)) {
+    if (cause !== null) throw new UsageError(cause)
     throw new UsageError(
       `no output of kubectl in ${fileNames}; "vcluster-wizard cluster" prints the commands to run`,
     )
   }
+  if (cause !== null) io.err(`${cause}\n`)
   const summary = facts.isVirtual ? `${virtualClusterAdvice} The facts are not used.` : summarizeFacts(facts)
   if (summary !== '') io.err(`${fileNames}: ${summary}\n`)
   return facts.isVirtual ? null : facts
@@ -62,18 +70,25 @@ export function createHostFactsLoader(io: ReadingIo): HostFactsLoader {
 }
 
 /**
- * Reads the facts from several files. If two list the same kind of object, the later one wins.
+ * Reads the facts from several files. If two list the same kind of object, the later one wins. `cause` says
+ * why the first file without facts has none, if it shows that.
  * @throws UsageError if a file cannot be read
  */
-export async function readHostFactFiles(io: ReadingIo, files: readonly PathOrText[]): Promise<HostFacts> {
+export async function readHostFactFiles(
+  io: ReadingIo,
+  files: readonly PathOrText[],
+): Promise<{ readonly facts: HostFacts; readonly cause: string | null }> {
   let facts: HostFacts | null = null
+  let cause: string | null = null
   for (const file of files) {
     const { name, text, encoding } = await readPathOrText(io, file)
     if (encoding === null) throw new UsageError(`${name} is not a text file`)
     const fileFacts = parseHostFacts({ sourceName: name, text })
+    const reason = hasFacts(fileFacts) ? null : explainMissingFacts(text)
+    if (reason !== null) cause ??= `${name}: ${toPrintableLine(reason)}`
     facts = facts ? mergeHostFacts(facts, fileFacts) : fileFacts
   }
-  return facts ?? createEmptyFacts()
+  return { facts: facts ?? createEmptyFacts(), cause }
 }
 
 /**

@@ -200,6 +200,7 @@ function downgradeIfPossiblySet(
   return {
     ...finding,
     severity: 'warning',
+    stops: 'nothing',
     message: `${finding.message} Values that are not checked may set it.`,
   }
 }
@@ -295,6 +296,7 @@ function downgradeAfterConversion(finding: Finding): Finding {
   return {
     ...finding,
     severity: 'warning',
+    stops: 'nothing',
     message: `After the conversion from the old format: ${finding.message}`,
   }
 }

@@ -1,5 +1,12 @@
 import { derive } from '../../core/derive.ts'
-import { formatPath, notSureAnswersToAllQuestions } from '../../core/index.ts'
+import {
+  formatPath,
+  notSureAnswersToAllQuestions,
+  type Config,
+  type DerivedView,
+  findClusterComponentsInView,
+  readClusterDataVolumes,
+} from '../../core/index.ts'
 import type { NewValues } from '../api.d.ts'
 import { createCliDeriveOptions } from '../command.ts'
 import { fillForm } from '../init/fill-form.ts'
@@ -7,6 +14,7 @@ import type { InitInput } from '../init/options.ts'
 import { warnIfVersionUnverified } from '../input/built-in-charts.ts'
 import { toPrintableLine } from '../safe-text.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
+import { describeUnreadKinds } from '../cluster/describe-facts.ts'
 
 /**
  * The work behind `init`, shared by the command, the library and the MCP server.
@@ -33,6 +41,7 @@ export function runInit(input: InitInput, callerIo: OperationIo): Promise<NewVal
       }))
     const valuesToFill = view.valuesToFill.map(({ path, help }) => ({ path, help }))
     const lines = [
+      ...describeUnreadFacts(config, view, input),
       ...findings
         .filter(({ rule }) => rule !== 'value-to-fill-in')
         .map(({ severity, title, message, rule }) => `${severity}: ${title}. ${message} [${rule}]`),
@@ -46,4 +55,24 @@ export function runInit(input: InitInput, callerIo: OperationIo): Promise<NewVal
       valuesToFill,
     }
   })
+}
+
+/** Says what `--cluster` did not show, and what the values therefore assume. */
+function describeUnreadFacts(
+  { host, chart }: Config,
+  view: DerivedView,
+  input: InitInput,
+): readonly string[] {
+  if (!host) return []
+  // A new file does not depend on the virtual clusters that run already.
+  const lines = [describeUnreadKinds({ ...host, virtualClusters: [] }).trim()]
+  const { location, storageClass } = readClusterDataVolumes(findClusterComponentsInView(chart, view))
+  if (!host.storageClasses && location.kind === 'claims') {
+    const className = storageClass === '' ? 'a default storage class' : `the storage class ${storageClass}`
+    const advice = input.storageClass === undefined ? ' Choose another with --storage-class.' : ''
+    lines.push(`assumed: ${className} exists, because the storage classes were not read.${advice}`)
+  }
+  if (!host.nodes)
+    lines.push('assumed: there are enough nodes for the replicas, because the nodes were not read.')
+  return lines.filter((line) => line !== '')
 }

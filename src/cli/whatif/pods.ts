@@ -14,7 +14,7 @@ import {
   listRecoverySteps,
   simulateUpgradeOfAllNodes,
   summariseResilience,
-  describeUncheckedRoom,
+  describeHostAssumptions,
 } from '../../core/cluster/failures/index.ts'
 import type * as Api from '../api.d.ts'
 import type { NodeFailure } from './node-failure.ts'
@@ -107,7 +107,7 @@ export function buildPodsReport(
   const pods = placePods(installation.nodes, installation.workloads)
   return {
     verdict: summariseResilience(installation),
-    note: installation.outage?.detail ?? `${describeUncheckedRoom(installation)}.`,
+    note: installation.outage?.detail ?? `${describeHostAssumptions(installation)}.`,
     outlives: judgeSurvivalOfPlacement(installation, pods),
     pods: listPlacements(pods),
     off: requestedFailure ? reportRequestedFailure(installation, requestedFailure, release) : null,
@@ -167,7 +167,8 @@ function describeEffectsByTitle(installation: InstallationModel, failure: Failur
 }
 
 function judgeSurvivalOfPlacement(installation: InstallationModel, pods: readonly Pod[]): ApiServerSurvival {
-  if (installation.outage?.scope === 'api') return { node: 'no', zone: 'no' }
+  const { outage } = installation
+  if (outage?.scope === 'api' || outage?.isRestUnknown) return { node: 'no', zone: 'no' }
   return {
     node: judgeApiSurvival('node', installation, pods),
     zone: judgeApiSurvival('zone', installation, pods),

@@ -152,7 +152,16 @@ function summariseErrors(
   }
   const breaksOnlyTeamRules = errorFindings.every(({ teamName }) => teamName !== undefined)
   if (breaksOnlyTeamRules) return { ...brokenSummary, title: t`Breaks a team rule` }
-  return { ...brokenSummary, title: t`It will not start`, shortTitle: t`Will not start` }
+  const fatalError = errorFindings.find(({ stops }) => stops === 'api')
+  if (fatalError)
+    return {
+      ...brokenSummary,
+      title: t`It will not start`,
+      shortTitle: t`Will not start`,
+      detail: fatalError.message,
+    }
+  const errorCount = errorFindings.length
+  return { ...brokenSummary, title: errorCount === 1 ? t`1 error` : t`${errorCount} errors` }
 }
 
 /** Reports that we cannot tell yet what the installation would do, which blocks it. */
@@ -173,6 +182,10 @@ function summariseNodeShortage({ nodeShortage, outage }: DerivedView): Readiness
   const podCount = nodeShortage.pendingPods.length
   // Without an outage, the user has accepted the warning about room, for example because of an autoscaler.
   if (!outage && nodeShortage.roomlessPodCount === podCount) return null
+  if (nodeShortage.isAssumed) {
+    const title = podCount === 1 ? t`1 pod may find no node` : t`${podCount} pods may find no node`
+    return { state: 'unplaced', tone: 'warning', title, detail: outage?.detail ?? null }
+  }
   const startsWithoutThesePods = nodeShortage.canApiStart
   return {
     state: 'unplaced',

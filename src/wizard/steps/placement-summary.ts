@@ -1,4 +1,4 @@
-import { buildInstallationModel, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
+import { getInstallationModel, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
 import {
   type Config,
   asMap,
@@ -77,7 +77,7 @@ type MaxPodsPerNode = ReadonlyMap<string, number>
 
 function countMaxPodsPerNode(view: DerivedView, config: Config): MaxPodsPerNode {
   // There is no model if no manifests are rendered.
-  const { workloads = [], nodes = [] } = buildInstallationModel(config, view) ?? {}
+  const { workloads = [], nodes = [] } = getInstallationModel(config, view) ?? {}
   const maxPodsPerNode = new Map<string, number>()
   for (const workload of workloads) {
     if (workload.replicaCount > 1) {

@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { buildInstallationModel } from '../../../core/cluster/failures/index.ts'
+import { getInstallationModel } from '../../../core/cluster/failures/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { joinClassNames } from '../../../ui/Button.tsx'
 import cardStyles from '../../../ui/Cards.module.css'
@@ -88,7 +88,7 @@ export function FailureCards(): React.JSX.Element {
 
 /** Checks whether the config tolerates fewer node failures than the applied answer promises. */
 function selectIsToleranceMissed({ config, view }: WizardState): boolean {
-  const installation = buildInstallationModel(config, view)
+  const installation = getInstallationModel(config, view)
   return installation !== null && findMissedFailureTolerance(installation) !== null
 }
 

@@ -19,6 +19,7 @@ import { requireConfirmationIfUnsafe } from './fix-safety.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { isInMissingPath } from '../../chart/catalog/missing-settings.ts'
 import { getAtPath, isSameJson } from '../../text/values/tree.ts'
+import { softenIfTaintsAreGuessed } from './guessed-taints.ts'
 
 // The rule engine. It runs the rules on a configuration, drops the findings that are redundant or uncertain,
 // and verifies the fixes of the remaining findings. A "placeholder" is a value that another tool fills in
@@ -29,7 +30,7 @@ export function runRules(input: RuleInput, selectedRules: readonly Rule[] = rule
   const context = buildRuleContext(input)
   const placeholderPaths = new PathSet(context.placeholderPaths)
   const certainFindings = filterApplicableRules(selectedRules, input)
-    .flatMap((rule) => runSingleRule(rule, context))
+    .flatMap((rule) => softenIfTaintsAreGuessed(runSingleRule(rule, context), rule, context))
     .filter((finding) => holdsDespitePlaceholders(finding, placeholderPaths))
     .filter((finding) => !restsOnMissingSetting(finding, input))
   const relevantFindings = removeIrrelevantFindings(certainFindings, input)

@@ -52,9 +52,24 @@ export function removeRedundantFindings(findings: Findings, overrides: JsonObjec
   // Errors and warnings are judged without the notes, so that no step can let a note hide one of them.
   const remainingFaults = new Set(runDropSteps(findings.filter(({ severity }) => severity !== 'info')))
   const remainingFindings = new Set(runDropSteps(findings))
+  // The error that explains a rejection takes over its outage.
+  const hiddenRejections = indexLocations(
+    findings.filter((finding) => isFatalRejection(finding) && !remainingFaults.has(finding)),
+  )
   return findings
     .filter((finding) => (finding.severity === 'info' ? remainingFindings : remainingFaults).has(finding))
     .filter((finding) => !isAboutUntouchedDefault(finding, overrides))
+    .map((finding) =>
+      isError(finding) && finding.teamName === undefined && overlapsLocations(finding, hiddenRejections)
+        ? { ...finding, stops: 'api' }
+        : finding,
+    )
+}
+
+/** Whether Helm, the API server or the start-up validation keeps the control plane from starting. */
+function isFatalRejection({ rule, stops }: Finding): boolean {
+  const ruleIds: readonly string[] = [unknownKeyRuleId, chartSchemaRuleId, startupErrorRuleId]
+  return stops === 'api' && (ruleIds.includes(rule) || renderedObjectRuleIds.has(rule))
 }
 
 function runDropSteps(findings: Findings): Findings {

@@ -296,6 +296,7 @@ export const ruleIds = [
   'persistence-off-sqlite',
   'persistence-unneeded',
   'placement-changed',
+  'platform-mismatch',
   'pod-labels-reserved',
   'pod-security-baseline',
   'pod-security-restricted',

@@ -15,6 +15,7 @@ import type { RequiredHostObject } from '../../cluster/needs/check.ts'
 import type { ValueToFill } from '../values-to-fill.ts'
 import type { RuleId } from './rule-ids.ts'
 import type { OutageScope } from '../../cluster/failures/outage.ts'
+import type { InstallationModel } from '../../cluster/failures/installation.ts'
 
 // The types of the rule engine. The caller collects a `RuleInput`, which `runRules` extends to a
 // `RuleContext`. Each `Rule` checks that context and returns a `RawFinding` for each violation, often with a
@@ -34,7 +35,7 @@ export interface Rule {
   readonly why: string
   /** Public sources: URLs, or `repository path@tag`. */
   readonly docs: readonly string[]
-  /** The default for its findings. */
+  /** The default for its errors, and for its warnings if `severity` is `warning`. */
   readonly stops?: NonNullable<RawFinding['stops']>
   /** The team that added the rule; missing for built-in rules. */
   readonly teamName?: string
@@ -135,9 +136,12 @@ export interface RawFinding {
   readonly severity?: Severity
   /**
    * What certainly stops because of this fault; not what may stop, depending on something that we cannot see.
-   * By default, an error keeps the virtual cluster from starting, and a warning stops nothing.
+   * The default is `nothing`, also for an error. `its-pod` means that the pod of the main setting is rejected
+   * or blocked, for which `findPodOutageScope` gives the scope.
    */
-  readonly stops?: OutageScope | 'nothing'
+  readonly stops?: OutageScope | 'its-pod' | 'nothing'
+  /** The finding is dropped once the user confirms the host check with this ID. */
+  readonly clearedByCheckId?: string
   /** Replaces the title of the rule where that would be wrong. */
   readonly title?: string
   /**
@@ -272,6 +276,8 @@ export interface RuleInput {
   readonly confirmedRequirementIds?: readonly string[]
   /** The requirements that the host cluster does not meet, according to the facts in `host`. */
   readonly unmetHostRequirements?: readonly RequiredHostObject[]
+  /** The default model of the pods and nodes, if the caller has built it. It has no outage yet. */
+  readonly installation?: InstallationModel | null | undefined
   /** Whether vCluster Platform runs the virtual cluster, which then has a licence. */
   readonly hasVclusterPlatform?: boolean
   /**

@@ -7,6 +7,7 @@ import { groupItems } from '../../text/values/group-by.ts'
 import { isPathPrefix } from '../../text/values/tree.ts'
 import { maxFixesPerRule } from './fixes.ts'
 import type { Finding, RawFinding, Rule, RuleContext } from './rule.ts'
+import { findPodOutageScope } from './pod-outage.ts'
 
 // Runs one rule, and turns each raw finding that it returns into a complete finding, with the rule's ID,
 // texts and severity.
@@ -44,7 +45,7 @@ const getChartMinorRange = memoizePerObject(({ versions }: Rule) => ({
 export function runSingleRule(rule: Rule, context: RuleContext): readonly Finding[] {
   const { oldestMinor, newestMinor } = getChartMinorRange(rule)
   if (context.chartMinor < oldestMinor || context.chartMinor > newestMinor) return []
-  const rawFindings = rule.check(context)
+  const rawFindings = rule.check(context).filter((finding) => !isConfirmed(finding, context))
   if (rawFindings.length === 0) return []
 
   const ruleFields = copyRuleFields(rule)
@@ -53,14 +54,24 @@ export function runSingleRule(rule: Rule, context: RuleContext): readonly Findin
     const mayOfferFixes = index < maxFixesPerRule
     const findingFields = mayOfferFixes ? rawFinding : omitFixes(rawFinding)
     const title = rawFinding.title ?? ruleFields.title
-    return {
-      ...(rule.stops && { stops: rule.stops }),
-      ...findingFields,
-      ...ruleFields,
-      title,
-      ...chooseSeverity(rawFinding, severityBasis),
-    }
+    const severityFields = chooseSeverity(rawFinding, severityBasis)
+    const stops = resolveStops({ ...rawFinding, ...severityFields }, rule, context)
+    return { ...findingFields, ...ruleFields, title, ...severityFields, ...(stops && { stops }) }
   })
+}
+
+function isConfirmed(
+  { clearedByCheckId }: RawFinding,
+  { confirmedRequirementIds = [] }: RuleContext,
+): boolean {
+  return clearedByCheckId !== undefined && confirmedRequirementIds.includes(clearedByCheckId)
+}
+
+function resolveStops(finding: RawFinding, rule: Rule, context: RuleContext): RawFinding['stops'] {
+  // A rule for errors gives a warning where it is not certain.
+  const takesDefault = finding.severity === 'error' || rule.severity === 'warning'
+  const stops = finding.stops ?? (takesDefault ? rule.stops : undefined)
+  return stops === 'its-pod' ? findPodOutageScope(context, finding.paths[0] ?? []) : stops
 }
 
 export function omitFixes<T extends RawFinding>(finding: T): Omit<T, 'fix' | 'alternatives'> {

@@ -11,7 +11,7 @@ export { countPodsNeededToServe } from '../topology/availability.ts'
 export { judgeApiSurvival, isBlockedByTaintedNodes } from './survival.ts'
 export { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
 export { type FailureTableRow, buildFailureTable, isSameFailure } from './failure-table.ts'
-export { buildInstallationModel, type InstallationModel } from './installation.ts'
+export { buildInstallationModel, getInstallationModel, type InstallationModel } from './installation.ts'
 export {
   listMachineFailureEffects,
   listMachineFailures,
@@ -20,7 +20,7 @@ export {
   listMachineRecoverySteps,
 } from './machines.ts'
 export { buildSpreadConstraintPatch, findUnspreadDomainKind } from './add-spread-constraint.ts'
-export { describeUncheckedRoom, summariseResilience } from './summarise-resilience.ts'
+export { describeHostAssumptions, summariseResilience } from './summarise-resilience.ts'
 export { type SchedulableNode, type SimulatedComponent, type Pod } from './placement.ts'
 export { placePods } from './choose-nodes.ts'
 export { isZoneSurvivalGuaranteed, listApiAndDnsWorkloads } from './zone-failure.ts'
@@ -32,3 +32,5 @@ export {
   packWorkloadTightly,
 } from './worst-case.ts'
 export { findNodeShortage } from './shortage.ts'
+
+export { assumedZonePrefix } from './planned-host.ts'

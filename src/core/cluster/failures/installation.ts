@@ -24,6 +24,8 @@ import { findAllowedNodes, capSimulatedReplicas, type HostModel, modelHostCluste
 import { findPersistentVolumeScope } from './volume-scope.ts'
 import { sumPodRequests } from '../footprint/footprint.ts'
 import type { Outage } from './outage.ts'
+import { hasAutomaticNodeProvisioning, restsOnGuessedTaints } from '../host/host-cluster.ts'
+import { selectsUnreadLabels } from '../needs/node-fit.ts'
 
 // Builds the model on which failures are simulated: the nodes of the host cluster, and the workloads of the
 // virtual cluster (control plane, etcd, CoreDNS) with their scheduling rules, volumes and disruption budgets.
@@ -37,6 +39,12 @@ export interface InstallationModel extends InstallationOnHost, HostModel {
   readonly hasPrivateNodes: boolean
   /** A node affinity is too large to compare with the nodes, so pods are placed as if they had none. */
   readonly hasOversizedNodeAffinity: boolean
+  /** Nodes are left out because their roles usually come with taints, which were not read. */
+  readonly hasGuessedTaints: boolean
+  /** The pods select nodes by labels that were not read, and are assumed to match. */
+  readonly hasUnreadLabels: boolean
+  /** The host cluster creates the nodes that the pods need. */
+  readonly addsNodes: boolean
   /** What the findings say does not run, even without a failure. */
   readonly outage?: Outage | null | undefined
 }
@@ -113,12 +121,23 @@ export function buildInstallationModel(
     store,
     workloads: modelWorkloads({ controlPlane, etcd, coredns }, context),
     outage,
+    hasGuessedTaints: restsOnGuessedTaints(config.cluster, hostConfig.host),
+    hasUnreadLabels: presentWorkloads.some((workload) => selectsUnreadLabels(hostConfig.host, workload)),
+    addsNodes: hasAutomaticNodeProvisioning(hostConfig.host),
     dns: dnsLocation,
     lease: readLeaseSettings(effectiveValues),
     doesSinglePodElect: electsLeader(1, parseMinorNumber(minor)),
     hasPrivateNodes: read.isTrue(effectiveValues, ['privateNodes', 'enabled']),
     hasOversizedNodeAffinity: presentWorkloads.some(({ podSpec }) => isNodeAffinityTooLarge(podSpec)),
   }
+}
+
+/** Returns the model that `derive` has built. Only a view that an action has put together lacks it. */
+export function getInstallationModel(
+  config: Config,
+  view: RenderedChart & { readonly installation?: InstallationModel | null },
+): InstallationModel | null {
+  return view.installation === undefined ? buildInstallationModel(config, view) : view.installation
 }
 
 /** Reads the timing of the leader election among the replicas of the control plane. */

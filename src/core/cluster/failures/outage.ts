@@ -1,13 +1,14 @@
 import { t } from '../../../i18n/index.ts'
 
-/** From the most serious. With `pods`, some find no node, which an autoscaler may still change. */
-export const outageScopes = ['api', 'workloads', 'dns', 'pods'] as const
-
-export type OutageScope = (typeof outageScopes)[number]
+/** With `pods`, some find no node, which an autoscaler may still change. */
+export type OutageScope = 'api' | 'workloads' | 'dns' | 'pods'
 
 /** What does not run although no node has failed. Every view of availability shows it. */
 export interface Outage {
-  readonly scope: OutageScope
+  /** Null if there are errors, but none is certain to stop anything. */
+  readonly scope: OutageScope | null
+  /** Because of an error, nothing is promised about what is outside the scope. */
+  readonly isRestUnknown: boolean
   readonly tone: 'error' | 'warning'
   readonly title: string
   /** The message of the finding. */
@@ -17,3 +18,16 @@ export interface Outage {
 export function describeRoomlessPods(count: number): string {
   return count === 1 ? t`1 pod does not fit the nodes` : t`${count} pods do not fit the nodes`
 }
+
+/** Pods that find no node prove no outage if taints are guessed, unless a finding is certain of it. */
+export function isShortageAssumed({
+  hasGuessedTaints,
+  outage,
+}: {
+  readonly hasGuessedTaints: boolean
+  readonly outage?: Outage | null | undefined
+}): boolean {
+  return hasGuessedTaints && outage?.scope !== 'api'
+}
+
+export const describeAssumedShortage = (): string => t`Too few nodes, if the usual taints apply`

@@ -3,6 +3,7 @@ import {
   hasAutomaticNodeProvisioning,
   summariseHostCluster,
   listUsableNodesIfCountsMatch,
+  listUsableHostNodes,
 } from '../host/host-cluster.ts'
 import { findFittingNodes, hasContradictoryNodeRules } from '../needs/node-fit.ts'
 import { findPinnedNodeName, readPlacementRules } from '../topology/scheduling/placement.ts'
@@ -48,9 +49,13 @@ export function modelHostCluster(
   if (realNodes) {
     // A host that adds nodes on demand grows until each replica has its own node. The real nodes do not show
     // that final size.
+    const maxReplicas = countMaxReplicas(workloads)
+    const neededZoneCount = countNeededZones(workloads, maxReplicas)
+    const model = modelRealNodes(realNodes)
     const willGrow =
-      hasAutomaticNodeProvisioning(hostKnowledge.host) && realNodes.length < countMaxReplicas(workloads)
-    if (!willGrow) return modelRealNodes(realNodes)
+      hasAutomaticNodeProvisioning(hostKnowledge.host) &&
+      (realNodes.length < maxReplicas || model.zones.length < neededZoneCount)
+    if (!willGrow) return assumeUnreadZones(hostKnowledge, realNodes, neededZoneCount) ?? model
   }
   return modelMadeUpNodes(hostKnowledge, workloads, shouldListAllNodes)
 }
@@ -124,6 +129,28 @@ function listFittingNodeNames(hostKnowledge: HostKnowledge, workload: Workload):
   if (hasAutomaticNodeProvisioning(host)) return null
   return findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? null
 }
+
+/** Spreads nodes whose zones were not read over the zones that the pods need. Null if there are none. */
+function assumeUnreadZones(
+  { host }: HostKnowledge,
+  nodes: readonly SchedulableNode[],
+  zoneCount: number,
+): HostModel | null {
+  if (!host?.nodes || zoneCount === 0) return null
+  const names = new Set(nodes.map(({ name }) => name))
+  // The nodes that every workload can use come first, so that they cover all zones.
+  const unreadNodes = [...new Set([...(listUsableHostNodes(host) ?? []), ...host.nodes])].filter(
+    ({ name, zone }) => zone === undefined && names.has(name),
+  )
+  if (unreadNodes.length === 0) return null
+  const zonesByName = new Map(
+    unreadNodes.map(({ name }, index) => [name, `${assumedZonePrefix}${(index % zoneCount) + 1}`]),
+  )
+  const nodesInZones = nodes.map((node) => ({ ...node, zone: zonesByName.get(node.name) ?? node.zone }))
+  return { ...modelRealNodes(nodesInZones), unstatedCountNames: ['zones'] }
+}
+
+export const assumedZonePrefix = 'assumed-'
 
 const maxListedRealNodes = 1000
 

@@ -8,6 +8,7 @@ import { buildInstallationModel, type InstallationModel } from './installation.t
 import type { Pod, SimulatedComponent } from './placement.ts'
 import { placePods, fitPods } from './choose-nodes.ts'
 import { canApiSurviveFailure } from './survival.ts'
+import { isShortageAssumed } from './outage.ts'
 
 // Finds the pods of a virtual cluster that will stay Pending, because no node of the host cluster can run
 // them.
@@ -21,6 +22,8 @@ export interface NodeShortage {
   readonly neededNodeCount: number | null
   /** Whether the API starts without the Pending pods. Those that only lack room count as running. */
   readonly canApiStart: boolean
+  /** The shortage rests on taints that were not read. */
+  readonly isAssumed: boolean
   /** Whether the API, without the Pending pods, survives the failure of a node. */
   readonly canApiSurviveNodeFailure: boolean
   /** Whether the user has decided to install anyway, and to leave the pods Pending until more nodes join. */
@@ -61,6 +64,7 @@ export function findNodeShortage(
     roomlessPodCount,
     existingNodeCount,
     neededNodeCount: doMoreNodesHelp ? maxReplicaCount : null,
+    isAssumed: isShortageAssumed(installation),
     canApiStart,
     canApiSurviveNodeFailure: canApiSurviveFailure('node', installation, pods),
     isAccepted: canBeAccepted && hasUserAcceptedShortage(config, existingNodeCount, maxReplicaCount),

@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { predictFailureOutcome } from './failure.ts'
 import type { InstallationModel } from './installation.ts'
 import { noFailure } from './losses.ts'
+import { isShortageAssumed } from './outage.ts'
 
 const subjectsByOutageScope = {
   api: ['api', 'sync', 'dns'],
@@ -15,18 +16,28 @@ export function markStoppedEffects<Effect extends { readonly subject: string }>(
   effects: readonly Effect[],
   installation: InstallationModel,
 ): readonly Effect[] {
-  if (!installation.outage) return effects
+  const { outage } = installation
+  if (!outage) return effects
   const outcome = predictFailureOutcome(installation, noFailure)
-  const stoppedSubjects = new Set<string>(
-    subjectsByOutageScope[installation.outage.scope].filter((subject) => outcome[subject].state !== 'down'),
-  )
+  const subjects = outage.scope ? subjectsByOutageScope[outage.scope] : []
+  const isRestUnknown =
+    (outage.isRestUnknown && outage.scope !== 'api') ||
+    (isShortageAssumed(installation) && outcome.api.state === 'down')
+  const uncheckedFields = {
+    tone: 'plain',
+    text: t`Not checked`,
+    tableCellText: t`not checked`,
+    jsonValue: 'not checked',
+  }
   const stoppedFields = {
     tone: 'error',
     text: t`Unavailable even without a failure`,
     tableCellText: t`unavailable even without a failure`,
     jsonValue: 'down without a failure',
   }
-  return effects.map((effect) =>
-    stoppedSubjects.has(effect.subject) ? { ...effect, ...stoppedFields } : effect,
-  )
+  return effects.map((effect) => {
+    const subject = subjects.find((name) => name === effect.subject)
+    if (!subject) return isRestUnknown ? { ...effect, ...uncheckedFields } : effect
+    return outcome[subject].state === 'down' ? effect : { ...effect, ...stoppedFields }
+  })
 }

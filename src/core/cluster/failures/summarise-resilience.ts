@@ -12,7 +12,7 @@ import {
   isBlockedByTaintedNodes,
 } from './survival.ts'
 import { describeOutageLength } from './outage-duration.ts'
-import { describeRoomlessPods } from './outage.ts'
+import { describeRoomlessPods, describeAssumedShortage, isShortageAssumed } from './outage.ts'
 
 // The API needs the control plane and etcd, but not CoreDNS. Its survival is `always` if placement rules
 // ensure it, and `as placed` if it is only likely, because it depends on where the pods happen to run.
@@ -29,10 +29,22 @@ export function summariseResilience(installation: InstallationModel): string {
     : verdict
 }
 
-/** Says what a verdict assumes about the room on the nodes. */
-export function describeUncheckedRoom({ nodes, workloads }: InstallationModel): string {
+/** Says what a verdict assumes about the host cluster. */
+export function describeHostAssumptions(installation: InstallationModel): string {
+  const { nodes, workloads, unstatedCountNames, hasGuessedTaints, hasUnreadLabels, addsNodes } = installation
   const isRoomChecked = nodes.some(({ size }) => size) && fitPods(nodes, workloads).isRoomChecked
-  return isRoomChecked ? t`Other pods not counted` : t`Node sizes not checked`
+  const uncheckedFacts = [
+    unstatedCountNames.includes('zones') && t`zones`,
+    hasUnreadLabels && t`labels`,
+  ].filter(Boolean)
+  const sentences: string[] = []
+  if (addsNodes) sentences.push(t`Assumes that nodes are added`)
+  else if (hasGuessedTaints) sentences.push(t`Taints assumed`)
+  if (isRoomChecked) sentences.push(t`Other pods not counted`)
+  else if (!addsNodes && uncheckedFacts.length > 0) uncheckedFacts.push(t`node sizes`)
+  else if (!addsNodes) sentences.push(t`Node sizes not checked`)
+  if (uncheckedFacts.length > 0) sentences.push(t`Not checked: ${uncheckedFacts.join(', ')}`)
+  return sentences.join('. ')
 }
 
 function describeSurvival(installation: InstallationModel): string {
@@ -101,8 +113,11 @@ function describeUnscheduledPods(installation: InstallationModel): string | null
   if (isScaledToZero) return t`The control plane has 0 replicas`
   const { pods, podsIgnoringRoom, roomlessPodCount } = fitPods(nodes, workloads)
   const outcome = predictFailureOutcome(installation, noFailure, podsIgnoringRoom)
-  if (outcome.api.state === 'down') return t`The API will not start: its pods cannot be scheduled`
+  const isApiDown = outcome.api.state === 'down'
+  if (isApiDown && !isShortageAssumed(installation))
+    return t`The API will not start: its pods cannot be scheduled`
   if (outage?.tone === 'error') return outage.title
+  if (isApiDown) return describeAssumedShortage()
   const pendingPodCount = pods.filter(({ node }) => !node).length
   if (pendingPodCount === 0) return outage?.title ?? null
   if (roomlessPodCount > 0) return describeRoomlessPods(pendingPodCount)

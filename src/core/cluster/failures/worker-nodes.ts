@@ -69,9 +69,12 @@ export function adviseMachineType(installation: InstallationModel, platform: Pla
 }
 
 /** We do not read other pods, so a fit that leaves no room for the usual system pods is not known to hold. */
-function checkRoom({ nodes, workloads }: InstallationModel, platform: Platform | null): boolean | null {
+function checkRoom(
+  { nodes, workloads, hasGuessedTaints }: InstallationModel,
+  platform: Platform | null,
+): boolean | null {
   const fit = fitPods(nodes, workloads)
-  if (!fit.pods.every(hasNode)) return false
+  if (!fit.pods.every(hasNode)) return hasGuessedTaints ? null : false
   if (!fit.isRoomChecked) return null
   const reserve = platform === 'rke2' ? systemPodRequests.rke2 : systemPodRequests.usual
   const busyNodes = nodes.flatMap((node) =>

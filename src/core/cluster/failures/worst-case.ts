@@ -5,7 +5,7 @@ import type { SimulatedWorkload, PodConstraints, SchedulableNode } from './place
 import { packPodsOntoNodes, fitPods } from './choose-nodes.ts'
 import { countPodsNeededToServe } from '../topology/availability.ts'
 import { isZoneSurvivalGuaranteed, listApiAndDnsWorkloads } from './zone-failure.ts'
-import { describeRoomlessPods } from './outage.ts'
+import { describeRoomlessPods, describeAssumedShortage, isShortageAssumed } from './outage.ts'
 
 // Judges how many node failures a virtual cluster survives in the worst placement. In the worst placement,
 // the scheduler packs the pods as closely as their required anti-affinity and spread constraints allow.
@@ -68,7 +68,8 @@ export function judgeWorstCaseSurvival(installation: InstallationModel): WorstCa
   const hasTooManySqliteReplicas =
     installation.store === 'sqlite' &&
     apiAndDnsWorkloads.some((workload) => workload.storesClusterData && workload.replicaCount > 1)
-  if (hasTooManySqliteReplicas) {
+  // In chart 0.20 these replicas start, so the finding names no outage.
+  if (hasTooManySqliteReplicas && installation.outage?.scope !== null) {
     return {
       tone: 'error',
       title: t`The API is down: SQLite allows one replica`,
@@ -105,6 +106,8 @@ function chooseToneAndTitle(
   toleratedFailures: number,
 ): ToneAndTitle {
   const downWorkload = packedWorkloads.find(({ packing }) => packing.hasTooFewPods)?.workload
+  if (downWorkload && downWorkload.replicaCount > 0 && isShortageAssumed(installation))
+    return { tone: 'warning', title: describeAssumedShortage() }
   if (downWorkload) return { tone: 'error', title: describeOutage(downWorkload) }
 
   const hasSingleControlPlane = packedWorkloads.some(

@@ -49,11 +49,12 @@ export function buildHostFacts(
     ingressClasses,
     runtimeClasses: listFacts('RuntimeClass', getName),
     namespaces,
-    quotas: listFacts('ResourceQuota', ({ namespace, name, hard, used }) => ({
+    quotas: listFacts('ResourceQuota', ({ namespace, name, hard, used, scopes }) => ({
       namespace,
       name,
       hard,
       used,
+      ...(scopes && { scopes }),
     })),
     limitRanges: listFacts('LimitRange', ({ namespace, name, limits = null }) => ({
       namespace,
@@ -90,6 +91,7 @@ function toHostNode(node: ParsedHostObject<'Node'>): HostNode {
     // Whether the node belongs to the control plane of the host cluster.
     isControlPlane: isHostControlPlaneNode(node),
     taints: node.taints ?? null,
+    ...(node.hasKarpenterLabel && { hasKarpenterLabel: true }),
     roles,
     osImage,
     os,

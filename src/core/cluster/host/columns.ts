@@ -16,6 +16,8 @@ export const hostColumns = {
   MEMORY: '.status.allocatable.memory',
   TAINTS: '.spec.taints[*].key',
   EFFECTS: '.spec.taints[*].effect',
+  NODEPOOL: String.raw`.metadata.labels.karpenter\.sh/nodepool`,
+  KARPENTER: String.raw`.metadata.labels.karpenter\.sh/controller`,
   DEFAULT: String.raw`.metadata.annotations.storageclass\.kubernetes\.io/is-default-class`,
   PROVISIONER: '.provisioner',
   BINDING: '.volumeBindingMode',
@@ -23,6 +25,8 @@ export const hostColumns = {
   ENFORCE: String.raw`.metadata.labels.pod-security\.kubernetes\.io/enforce`,
   QUOTA: '.status.hard',
   USED: '.status.used',
+  SCOPES: '.spec.scopes[*]',
+  SELECTOR: '.spec.scopeSelector.matchExpressions[*].scopeName',
   LIMITS: '.spec.limits',
   PARAMETERS: '.parameters',
 } as const
@@ -57,8 +61,14 @@ export const hostKindsArgument =
 /** What follows `kubectl get` in the command that lists the running virtual clusters. */
 export const virtualClusterKindsArgument = 'statefulsets,deployments,pods,persistentvolumeclaims'
 
-/** Checks whether a table has all columns of one of the two commands. */
+/**
+ * Outputs of earlier releases lack these columns. Add each new column here, and never as the last one of its
+ * table, which shows that the lines are complete.
+ */
+const optionalColumns = new Set(['NODEPOOL', 'KARPENTER', 'SCOPES', 'SELECTOR'])
+
+/** Checks whether a table has all required columns of one of the two commands. */
 export const hasColumns = (
   columns: ReadonlySet<string>,
   commandColumns: typeof hostColumns | typeof virtualClusterColumns,
-): boolean => Object.keys(commandColumns).every((name) => columns.has(name))
+): boolean => Object.keys(commandColumns).every((name) => columns.has(name) || optionalColumns.has(name))

@@ -39,6 +39,20 @@ export function findPlatform(clues: PlatformClues): Platform | null {
   return wereVersionsRead ? 'other' : null
 }
 
+/** Either can run any distribution, and is also what remains if the nodes show nothing. */
+const unspecificPlatforms: readonly Platform[] = ['bare-metal', 'other']
+
+/** Returns the platform that the nodes prove, if the user has chosen another one. */
+export function findContradictingPlatform(
+  chosen: Platform | null,
+  host: HostFacts | null | undefined,
+): Platform | null {
+  if (!chosen || !host?.platform || host.platform === chosen) return null
+  if (unspecificPlatforms.includes(chosen) || unspecificPlatforms.includes(host.platform)) return null
+  // Only the names of nodes suggest kind, and they are free to choose outside a managed platform.
+  return host.platform === 'kind' && chosen === 'talos' ? null : host.platform
+}
+
 function isOpenShift({ nodes, storageClasses, ingressClasses, namespaces }: PlatformClues): boolean {
   const roles = new Set(nodes?.flatMap((node) => node.roles ?? []))
   const classNames = new Set(storageClasses?.map(({ name }) => name))

@@ -32,6 +32,16 @@ export function guessTaintedRole(
   return isDedicated ? 'infra' : null
 }
 
+/** Checks whether the number of usable nodes comes from `guessTaintedRole`, and not from the user. */
+export function restsOnGuessedTaints(
+  stated: Pick<StatedClusterFacts, 'nodes'>,
+  facts: HostFacts | null,
+): boolean {
+  if (!facts?.nodes?.some((node) => node.runsControlPlane === null && guessTaintedRole(node, facts)))
+    return false
+  return stated.nodes === null || stated.nodes === listUsableHostNodes(facts)?.length
+}
+
 const hasRole = ({ roles }: HostNode, role: string): boolean => roles?.includes(role) === true
 
 /**
@@ -45,8 +55,8 @@ export function listUsableNodesIfCountsMatch(
   if (!facts) return null
   const usableNodes = listUsableHostNodes(facts)
   if (!usableNodes) return null
-  const doCountsMatch =
-    usableNodes.length === statedCounts.nodes && countZones(usableNodes, facts) === statedCounts.zones
+  const doZonesMatch = statedCounts.zones === null || countZones(usableNodes, facts) === statedCounts.zones
+  const doCountsMatch = usableNodes.length === statedCounts.nodes && doZonesMatch
   return doCountsMatch ? usableNodes.map(({ name, zone = null }) => ({ name, zone })) : null
 }
 
@@ -73,13 +83,19 @@ export function summariseHostCluster(
   // The facts have only the versions of the kubelets. The API server is never older than a kubelet, so the
   // newest of them is the best estimate of its version.
   const newestKubeletVersion = facts.kubernetes?.newest ?? null
+  const nodes = usableNodes?.length ?? null
+  const zones = usableNodes ? countZones(usableNodes, facts) : null
+  // The present nodes do not show in which zones further ones can be added.
+  const addsNodes = hasAutomaticNodeProvisioning(facts)
   return {
     platform: facts.platform,
     kubeVersion: newestKubeletVersion,
-    nodes: usableNodes?.length ?? null,
-    zones: usableNodes ? countZones(usableNodes, facts) : null,
+    nodes: addsNodes && nodes === 0 ? null : nodes,
+    zones: addsNodes && (zones ?? 0) < usualRegionZoneCount ? null : zones,
   }
 }
+
+const usualRegionZoneCount = 3
 
 /** Returns null if the output did not show the zone of every node. */
 function countZones(nodes: readonly HostNode[], { platform }: HostFacts): number | null {
@@ -92,11 +108,18 @@ function countZones(nodes: readonly HostNode[], { platform }: HostFacts): number
   return platform === 'aks' ? Math.max(1, zoneCount) : zoneCount
 }
 
-/**
- * Checks whether the host cluster creates the nodes that Pending pods need, as GKE Autopilot, EKS Auto Mode
- * and AKS Automatic do.
- */
+/** Checks whether the host cluster creates the nodes that Pending pods need. */
 export function hasAutomaticNodeProvisioning(facts: HostFacts | null | undefined): boolean {
+  return isInAutoMode(facts) || facts?.nodes?.some(showsKarpenter) === true
+}
+
+export const isKarpenterKey = (key: string): boolean => key.startsWith('karpenter.sh/')
+
+const showsKarpenter = ({ hasKarpenterLabel, taints }: HostNode): boolean =>
+  hasKarpenterLabel === true || taints?.some(({ key }) => isKarpenterKey(key)) === true
+
+/** Recognises GKE Autopilot, EKS Auto Mode and AKS Automatic. */
+export function isInAutoMode(facts: HostFacts | null | undefined): boolean {
   // The names of Autopilot nodes start with `gk3-`, and Auto Mode has a storage driver of its own.
   const isGkeAutopilot = facts?.nodes?.some(({ name }) => name.startsWith('gk3-')) === true
   const isEksAutoMode = facts?.csiDrivers?.includes('ebs.csi.eks.amazonaws.com') === true

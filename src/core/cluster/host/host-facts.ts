@@ -61,6 +61,8 @@ export interface HostNode {
   readonly taints: readonly Taint[] | null
   /** The column ROLES of `kubectl get nodes`, such as `infra` and `worker`. */
   readonly roles?: readonly string[] | undefined
+  /** Karpenter has created the node, or runs on it. */
+  readonly hasKarpenterLabel?: true | undefined
   /** The column OS-IMAGE of `kubectl get nodes -o wide`. */
   readonly osImage?: string | undefined
   readonly os?: string | null | undefined
@@ -101,6 +103,8 @@ export interface HostQuota {
   readonly name: string
   readonly hard: ResourceAmounts
   readonly used: ResourceAmounts
+  /** The quota counts only what matches these scopes, such as `BestEffort`. Missing if none was read. */
+  readonly scopes?: readonly string[] | undefined
 }
 
 export interface HostLimitRange {

@@ -4,8 +4,14 @@
  */
 export { hostFactCommands, addContextOption } from './commands.ts'
 export type * from './host-facts.ts'
-export { summariseHostCluster, countTaintedNodes, listUsableHostNodes } from './host-cluster.ts'
+export {
+  summariseHostCluster,
+  countTaintedNodes,
+  listUsableHostNodes,
+  hasAutomaticNodeProvisioning,
+} from './host-cluster.ts'
 export { describeUnreadyPods } from './unready-pods.ts'
-export { parseKubectlOutput } from './read-host.ts'
+export { explainMissingFacts, parseKubectlOutput } from './read-host.ts'
 export { type RunningClusterHealth, predictHealthAfterNodeFailure } from './running-outcomes.ts'
+export { platformTitles } from './platform-titles.ts'
 export { mergeHostFacts } from './update-facts.ts'

@@ -1,5 +1,5 @@
 import type { StorageKind } from '../../chart/facts/storage-classes.ts'
-import type { ResourceAmounts, LimitRangeItem, Taint, HostNode, HostStorageClass } from './host-facts.ts'
+import type { LimitRangeItem, Taint, HostNode, HostStorageClass, HostQuota } from './host-facts.ts'
 import type { HostKind } from './kinds.ts'
 
 // Collects the Kubernetes objects that were parsed from pasted output of kubectl and helm, reduced to the
@@ -14,7 +14,17 @@ type OptionalText = string | null | undefined
 interface DetailsByKind {
   readonly Node: Pick<
     HostNode,
-    'ready' | 'zone' | 'roles' | 'osImage' | 'os' | 'arch' | 'version' | 'machine' | 'cpu' | 'memory'
+    | 'ready'
+    | 'zone'
+    | 'roles'
+    | 'hasKarpenterLabel'
+    | 'osImage'
+    | 'os'
+    | 'arch'
+    | 'version'
+    | 'machine'
+    | 'cpu'
+    | 'memory'
   > & {
     readonly taints?: readonly Taint[] | undefined
     readonly isCordoned?: boolean | undefined
@@ -31,7 +41,7 @@ interface DetailsByKind {
     /** The enforced Pod Security level, such as `baseline`. */
     readonly enforce?: OptionalText
   }
-  readonly ResourceQuota: { readonly hard: ResourceAmounts; readonly used: ResourceAmounts }
+  readonly ResourceQuota: Pick<HostQuota, 'hard' | 'used' | 'scopes'>
   readonly LimitRange: { readonly limits?: readonly LimitRangeItem[] | undefined }
   readonly StatefulSet: WorkloadDetails
   readonly Deployment: WorkloadDetails

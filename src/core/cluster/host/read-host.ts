@@ -14,6 +14,7 @@ import { type CellsByColumn, readTable, type PrintedTable, isKubectlTableHeading
 import { readTableRow } from './read-table-row.ts'
 import { splitOutputs, type OutputPart } from './split-outputs.ts'
 import { findCutWidth } from './repair-wrapped-tables.ts'
+import { getYamlErrorReason, readValues } from '../../text/values/yaml.ts'
 
 // Parses the text that a user has pasted from a terminal into facts about the host cluster.
 //
@@ -215,4 +216,21 @@ function parseYamlOrNull(text: string): Json {
     if (error instanceof HelmError) return null
     throw error
   }
+}
+
+/** Matches the errors that kubectl or the shell prints instead of objects. */
+const kubectlErrorPattern =
+  /^error: |error from server|connection to the server|unable to connect|no route to host|i\/o timeout|must be logged in|unauthorized|forbidden|command not found|not recognized/i
+const maxQuotedErrorLength = 200
+
+/** Says why a text has no facts: an error of kubectl, or damaged YAML. Returns null if it shows no cause. */
+export function explainMissingFacts(text: string): string | null {
+  for (const part of splitOutputs(text)) {
+    if (part.kind === 'line' && kubectlErrorPattern.test(part.text))
+      return t`kubectl could not read the cluster: ${part.text.slice(0, maxQuotedErrorLength)}`
+    const result = part.kind === 'yaml' ? readValues(part.text) : null
+    if (result && !result.ok)
+      return t`The YAML cannot be read at its line ${result.line}: ${getYamlErrorReason(result)}`
+  }
+  return null
 }

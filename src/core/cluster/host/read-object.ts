@@ -4,6 +4,7 @@ import type { ParsedObjectKind, ParsedHostObject } from './parsed-objects.ts'
 import type { ResourceAmounts, LimitRangeItem } from './host-facts.ts'
 import { isHostKind } from './kinds.ts'
 import { readStatedKind } from '../../chart/facts/storage-classes.ts'
+import { isKarpenterKey } from './host-cluster.ts'
 
 // Reduces a Kubernetes object, as `kubectl get -o json` prints it, to the fields that matter for the facts
 // about the host cluster.
@@ -76,6 +77,8 @@ function readNodeFields(node: JsonObject): KindFields<'Node'> {
   return {
     zone: readLabel(node, 'topology.kubernetes.io/zone'),
     ready: isReady(node),
+    hasKarpenterLabel:
+      Object.keys(read.object(node, ['metadata', 'labels'])).some(isKarpenterKey) || undefined,
     taints,
     os: readField(node, ['status', 'nodeInfo', 'operatingSystem']),
     arch: readField(node, ['status', 'nodeInfo', 'architecture']),
@@ -106,7 +109,12 @@ function findAzureSku(parameters: JsonObject): string | null {
 }
 
 function readQuotaFields(quota: JsonObject): KindFields<'ResourceQuota'> {
+  const scopes = [
+    ...read.list(quota, ['spec', 'scopes']),
+    ...read.objectList(quota, ['spec', 'scopeSelector', 'matchExpressions']).map((term) => term['scopeName']),
+  ].filter((scope) => typeof scope === 'string')
   return {
+    ...(scopes.length > 0 && { scopes }),
     hard: readResourceAmounts(quota, ['status', 'hard']),
     used: readResourceAmounts(quota, ['status', 'used']),
   }

@@ -3,6 +3,7 @@ import type { ParsedHostObject } from './parsed-objects.ts'
 import type { ResourceAmounts } from './host-facts.ts'
 import { findHostKind } from './kinds.ts'
 import type { CellsByColumn } from './read-table.ts'
+import { isKarpenterKey } from './host-cluster.ts'
 
 // Extracts facts about the host cluster from the tables of kubectl and helm, such as that of
 // `kubectl get nodes`. Columns such as ZONE or RELEASE exist only if the user added them, for example with
@@ -131,6 +132,8 @@ function readNode(
     isCordoned: states.includes('SchedulingDisabled'),
     isControlPlane: controlPlaneRolePattern.test(row['ROLES'] ?? ''),
     roles: row['ROLES']?.split(','),
+    hasKarpenterLabel:
+      row['NODEPOOL'] !== undefined || row['LABELS']?.split(',').some(isKarpenterKey) || undefined,
     osImage,
     os: osImage && detectOperatingSystem(osImage),
     arch: row['ARCH'],

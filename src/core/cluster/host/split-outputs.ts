@@ -56,7 +56,7 @@ const nonBreakingSpacePattern = /[\u00a0\u202f]/g
  * The header of the wizard's own kubectl commands wraps to at most this many lines, in a terminal that is 40
  * characters wide.
  */
-const maxHeaderLines = 20
+const maxHeaderLines = 24
 /** The result of a command follows it after two blank lines at most. */
 const maxLinesUntilResult = 3
 

@@ -1,6 +1,7 @@
 import type { HostFacts, HostNode } from '../host/host-facts.ts'
 import type { LabelRequirement, RequiredHostObject } from './check.ts'
 import { checkNodeLabels } from './node-labels.ts'
+import { hasAutomaticNodeProvisioning } from '../host/host-cluster.ts'
 
 // Checks an object that the values require, such as the storage class gp3, against the facts that were read
 // from the host cluster. Every result is true, false, or null if the facts do not tell.
@@ -31,7 +32,10 @@ export function checkRequiredHostObject(
   // this list must not be empty.
   const requiresNonEmptyList = kind.endsWith('List')
   if (requiresNonEmptyList) return checkAnyObjectExists(host, requiredObject)
-  if (kind === 'Node') return checkNodes(host, requiredObject)
+  if (kind === 'Node') {
+    const isMet = checkNodes(host, requiredObject)
+    return isMet === false && hasAutomaticNodeProvisioning(host) ? null : isMet
+  }
   // A required storage class without a name is the one that claims get by default.
   const isDefaultStorageClass = kind === 'StorageClass' && name === ''
   if (isDefaultStorageClass) return host.storageClasses?.some(({ isDefault }) => isDefault) ?? null
@@ -81,7 +85,8 @@ function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): bo
   const possiblyMatchingNodes: HostNode[] = []
   for (const node of nodes) {
     const isMatch = checkAnySelectorMatches(node, labelSelectors)
-    if (isMatch === true) matchingNodes.push(node)
+    const isZoneUnread = isByZone && node.zone === undefined
+    if (isMatch === true && !isZoneUnread) matchingNodes.push(node)
     if (isMatch !== false) possiblyMatchingNodes.push(node)
   }
 

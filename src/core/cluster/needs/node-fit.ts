@@ -110,7 +110,7 @@ function describeBlockingTaint(
     const mayBeTolerated = usualTaintKeysByRole[role].some((key) =>
       isTolerated({ key, effect: 'NoSchedule' }, tolerations),
     )
-    return mayBeTolerated ? null : role
+    return mayBeTolerated ? null : t`assumed taint ${role}`
   }
   const taint = taints.find(
     (nodeTaint) => nodeTaint.effect !== 'PreferNoSchedule' && !isTolerated(nodeTaint, tolerations),
@@ -151,3 +151,11 @@ function describeMissingResources(node: HostNode, requests: CpuAndMemory): strin
  */
 export const hasContradictoryNodeRules = ({ podSpec }: Pick<Workload, 'podSpec'>): boolean =>
   listNodeLabelAlternatives(podSpec).every((selector) => findContradictedLabel(selector) !== undefined)
+
+/** Checks whether the pods select nodes by a label whose value is not known. */
+export function selectsUnreadLabels(host: HostFacts | null, { podSpec }: Pick<Workload, 'podSpec'>): boolean {
+  const node = host?.nodes?.[0]
+  return listNodeLabelAlternatives(podSpec).some((selector) =>
+    selector.some(({ key }) => !node || readNodeLabel(node, key) === undefined),
+  )
+}

@@ -12,6 +12,7 @@ import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { type HostCheck, buildClusterObjectCheck } from './check.ts'
 import { detectEbsDriver, type StatedAndReadHostFacts } from './fitting-class.ts'
+import { findContradictingPlatform } from '../host/find-platform.ts'
 
 // Builds the checks that the host cluster has the storage classes and CSI drivers for the rendered volume
 // claims. The wizard answers a check itself if the host facts have what it asks for. Otherwise, the user has
@@ -35,9 +36,10 @@ export function listStorageChecks(
   if (classNames.length === 0) return []
 
   const canWizardAnswer = Boolean(hostFacts?.storageClasses)
+  const isPlatformInDoubt = findContradictingPlatform(cluster.platform, hostFacts) !== null
   // A check that the wizard answers costs the user nothing. Any other check must tell the user something new.
   const classNamesToCheck = classNames.filter(
-    (className) => canWizardAnswer || !isClassKnownFromPlatform(className, cluster),
+    (className) => canWizardAnswer || isPlatformInDoubt || !isClassKnownFromPlatform(className, cluster),
   )
 
   const { platform } = cluster

@@ -33,6 +33,7 @@ const nodeSchema = z.strictObject({
   isControlPlane: flag,
   taints: nullableList(z.strictObject({ key: text, effect: text })),
   roles: z.optional(z.array(text)),
+  hasKarpenterLabel: z.optional(z.literal(true)),
   osImage: z.optional(text),
   os: nullishText,
   arch: nullishText,
@@ -63,6 +64,7 @@ const quotaSchema = z.strictObject({
   name: text,
   hard: quantitiesByResource,
   used: quantitiesByResource,
+  scopes: z.optional(z.array(text)),
 })
 
 const limitRangeItemSchema = z.strictObject({

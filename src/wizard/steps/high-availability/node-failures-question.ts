@@ -6,7 +6,7 @@ import {
   type Config,
 } from '../../../core/index.ts'
 import {
-  buildInstallationModel,
+  getInstallationModel,
   judgeWorstCaseSurvival,
   type InstallationModel,
 } from '../../../core/cluster/failures/index.ts'
@@ -140,11 +140,13 @@ export function describeAvailability({ config, view }: ConfigWithView): string {
   // If more nodes alone would not help, `neededNodeCount` is null.
   const needsMoreNodes = nodeShortage && nodeShortage.neededNodeCount !== null
   if (needsMoreNodes) return t`${nodeShortage.existingNodeCount} of ${nodeShortage.neededNodeCount} nodes`
-  const installation = buildInstallationModel(config, { ...view, outage: null })
+  const installation = getInstallationModel(config, view)
   // The pods cannot be modelled while the chart is not rendered.
   if (!installation) return describeReplicas(view, config)
-  const verdict = judgeWorstCaseSurvival(installation)
-  if (isDownWithoutAnyFailure(verdict)) return describeOutage(installation)
+  if (outage?.scope === null) return outage.title
+  const placementOnly = { ...installation, outage: null }
+  const verdict = judgeWorstCaseSurvival(placementOnly)
+  if (isDownWithoutAnyFailure(verdict)) return describeOutage(placementOnly)
   if (outage) return outage.tone === 'error' ? outage.title : t`Pods without a node`
   const missedTolerance = findMissedFailureTolerance(installation)
   if (missedTolerance !== null) return describeMissedFailureTolerance(missedTolerance)

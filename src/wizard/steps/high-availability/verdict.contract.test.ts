@@ -3,7 +3,6 @@ import { loadChartOfMinor } from '../../../core/chart/load-version.ts'
 import { emptyHostFacts } from '../../../core/checks/engine/example-config.ts'
 import { buildExampleNode } from '../../../core/checks/rules/host-cluster/host-nodes.ts'
 import {
-  buildInstallationModel,
   describeFailureEffects,
   judgeWorstCaseSurvival,
   placePods,
@@ -23,8 +22,8 @@ const overrides = generateStartingPointValues({ presetId: 'ha', presetOptions: [
 function judge(patch: ConfigPatch) {
   const config = applyPatch(onGke, { overrides, ...patch })
   const view = chart && derive(config, chart)
-  const model = view && buildInstallationModel(config, view)
-  if (!model) throw new Error('Nothing is rendered')
+  const model = view?.installation
+  if (!view || !model) throw new Error('Nothing is rendered')
   const drawnPods = placePods(model.nodes, switchToWorstPlacement(model).workloads)
   return {
     picture: judgeWorstCaseSurvival(model).tone,
@@ -35,6 +34,8 @@ function judge(patch: ConfigPatch) {
       .map(({ subject }) => subject),
     step: describeAvailability({ config, view }),
     status: assessReadiness(view, config).tone,
+    statusTitle: assessReadiness(view, config).title,
+    promised: describeFailureEffects(model, null).filter(({ tone }) => tone === 'ok'),
     hasRoom: view.hostCheckResults.find(({ id }) => id.startsWith('workers/'))?.isMet,
     reason: view.outage?.detail,
   }
@@ -46,7 +47,7 @@ const nodesOf = (length: number, cpu: string | null, prefix = 'n') => ({
     nodes: Array.from({ length }, (_, index) => buildExampleNode({ name: `${prefix}${index}`, cpu })),
   },
 })
-const set = (path: string, value: string | boolean): ConfigPatch => ({
+const set = (path: string, value: string | boolean | string[]): ConfigPatch => ({
   edits: [{ op: 'set', path: path.split('.'), value }],
 })
 const dnsOff = set('controlPlane.coredns.enabled', false)
@@ -84,9 +85,40 @@ test.each<[string, ConfigPatch, object]>([
     { step: 'DNS is down', stopped: ['dns'] },
   ],
   [
-    'any error',
+    'a value that the control plane rejects',
     set('policies.podSecurityStandard', 'strict'),
     { picture: 'error', step: 'It will not start' },
+  ],
+  [
+    'an error that stops nothing certain',
+    { release: { name: 'loft' } },
+    {
+      step: 'The file has errors',
+      whatIf: 'The file has errors',
+      statusTitle: '1 error',
+      stopped: [],
+      promised: [],
+    },
+  ],
+  [
+    'an error at CoreDNS',
+    set('controlPlane.coredns.deployment.resources.requests.memory', '1Gi'),
+    { whatIf: 'DNS is down', statusTitle: '1 error', stopped: ['dns'] },
+  ],
+  [
+    'an error at a component that is off',
+    set('controlPlane.distro.k8s.scheduler.extraArgs', ['v=4']),
+    { whatIf: 'The file has errors' },
+  ],
+  [
+    'the same error at a component that runs',
+    set('controlPlane.distro.k8s.apiServer.extraArgs', ['v=4']),
+    { whatIf: 'It will not start', statusTitle: 'It will not start' },
+  ],
+  [
+    'an error that explains a rejection of the Service',
+    set('controlPlane.service.spec.type', 'Loadbalancer'),
+    { whatIf: 'It will not start' },
   ],
 ])('all views agree on Highly available with %s', (_, patch, expected) => {
   expect(judge(patch)).toMatchObject(expected)

@@ -1,5 +1,5 @@
 import {
-  buildInstallationModel,
+  getInstallationModel,
   countPodsNeededToServe,
   isZoneSurvivalGuaranteed,
   judgeWorstCaseSurvival,
@@ -40,13 +40,13 @@ export const zoneSwitch = defineSwitch(
  * way either, such as a host cluster with too few zones.
  */
 function isZoneSwitchOn(config: Config, view: DerivedView): boolean {
-  const installation = buildInstallationModel(config, view)
+  const installation = getInstallationModel(config, view)
   const arePodsSpread = installation !== null && isZoneSurvivalGuaranteed(installation)
   return arePodsSpread && explainZoneObstacle(config, view) === null
 }
 
 function toleratesNodeFailures(config: Config, view: DerivedView): boolean {
-  const installation = buildInstallationModel(config, view)
+  const installation = getInstallationModel(config, view)
   if (!installation || view.outage || view.nodeShortage) return false
   return (
     judgeWorstCaseSurvival(installation).tone === 'ok' && findMissedFailureTolerance(installation) === null
@@ -58,7 +58,7 @@ function toleratesNodeFailures(config: Config, view: DerivedView): boolean {
  * etcd members. Returns null if it can.
  */
 function explainZoneObstacle(config: Config, view: DerivedView): string | null {
-  const installation = buildInstallationModel(config, view)
+  const installation = getInstallationModel(config, view)
   if (!installation) return t`Needs values that Helm accepts.`
   if (installation.store === 'sqlite') return t`Needs several replicas, which SQLite cannot have.`
   // An unknown number of zones counts as enough.
@@ -119,7 +119,7 @@ const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
 }
 
 function buildZoneSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
-  const installation = buildInstallationModel(state.config, state.view)
+  const installation = getInstallationModel(state.config, state.view)
   if (!installation) return []
   const spreadAnswer = isOn ? 'always' : 'if-possible'
   return listApiAndDnsWorkloads(installation).flatMap(({ component }) =>

@@ -1,6 +1,6 @@
 import {
   isSameJson,
-  hasAutomaticNodeProvisioning,
+  isInAutoMode,
   isMinorAtLeast,
   type Json,
   type JsonObject,
@@ -114,7 +114,7 @@ export function usesAutoModeNodes({ overrides, host, cluster: { platform } }: Co
   const pool = findComponentPool(overrides, schedulingPathByComponent.controlPlane)
   if (pool) return pool.labelKey === getPoolLabel(platform, { isAutoMode: true })
   const affinity = getDottedValue(overrides, `${schedulingPathByComponent.controlPlane}.affinity`)
-  if (!doesAffinityAvoidSpotNodes(affinity)) return hasAutomaticNodeProvisioning(host)
+  if (!doesAffinityAvoidSpotNodes(affinity)) return isInAutoMode(host)
   // The spot labels differ between the auto mode and ordinary nodes. Build the affinity that the auto mode
   // would need, and compare it with the current one.
   const autoModeAffinity = withSpotNodesExcluded(affinity, platform, { isAutoMode: true })

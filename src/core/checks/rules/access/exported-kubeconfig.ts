@@ -97,6 +97,7 @@ export const exportedKubeconfigRules: readonly Rule[] = [
     id: 'export-server-scheme',
     severity: 'error',
     versions: { from: '0.29' },
+    stops: 'api',
     title: 'Invalid kubeconfig server',
     why: 'Since 0.29, it must be a URL that starts with https:// or http://. Otherwise the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],

@@ -70,6 +70,7 @@ export const hostnameAndRegistryRules: readonly Rule[] = [
     // The rule `registry-format` also reports these registries. Its finding is hidden, so that the mistake is
     // reported once.
     hidesSameSettingFindingsOf: ['registry-format'],
+    stops: 'its-pod',
     title: 'Invalid image registry',
     why: 'The chart puts the registry in front of the image name. With a scheme, the name is invalid and the image cannot be pulled.',
     docs: ['https://kubernetes.io/docs/concepts/containers/images/#image-names'],

@@ -35,6 +35,7 @@ export const serviceRules: readonly Rule[] = [
   {
     id: 'nodeport-collision',
     severity: 'error',
+    stops: 'api',
     title: 'Duplicate node port',
     why: 'A node port can belong to only one port of one Service.',
     docs: [serviceTemplateSource],
@@ -65,6 +66,7 @@ export const serviceRules: readonly Rule[] = [
     id: 'nodeport-istio',
     severity: 'error',
     versions: { from: '0.25' },
+    stops: 'api',
     title: 'Duplicate node port',
     why: 'With the Istio integration, the Service has another port that wakes the cluster, and the chart gives it the node port of the API.',
     docs: [serviceTemplateSource],
@@ -129,6 +131,7 @@ export const serviceRules: readonly Rule[] = [
   {
     id: 'nodeport-wrong-type',
     severity: 'error',
+    stops: 'api',
     title: 'Node port needs a different Service type',
     why: 'Only the types NodePort and LoadBalancer have them.',
     docs: [serviceTemplateSource],
@@ -157,6 +160,7 @@ export const serviceRules: readonly Rule[] = [
     id: 'proxy-port',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
+    stops: 'api',
     title: 'The API port cannot be changed',
     why: 'The Service, probes and network policies of the chart all use 8443.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1', serviceTemplateSource],

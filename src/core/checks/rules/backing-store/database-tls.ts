@@ -68,6 +68,7 @@ export const databaseTlsRules: readonly Rule[] = [
     id: 'db-tls-not-mounted',
     severity: 'error',
     hiddenIfSeveralEnabled: 'backing-stores',
+    stops: 'api',
     title: 'Database certificates are not mounted',
     why: 'The control plane reads them as files in its container, and exits if they are missing. Mount them from a volume.',
     docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'],

@@ -33,6 +33,7 @@ export const etcdImageRules: readonly Rule[] = [
     id: 'etcd-image-tag-format',
     severity: 'error',
     hiddenIfSeveralEnabled: 'backing-stores',
+    stops: 'its-pod',
     title: 'etcd image cannot be pulled',
     why: 'registry.k8s.io tags etcd as 3.6.4-0, quay.io/coreos/etcd as v3.6.4.',
     docs: ['loft-sh/vcluster-docs _fragments/safely-upgrade-etcd.mdx'],
@@ -54,6 +55,7 @@ export const etcdImageRules: readonly Rule[] = [
     severity: 'error',
     versions: { from: '0.28' },
     hiddenIfSeveralEnabled: 'backing-stores',
+    stops: 'its-pod',
     title: 'etcd keeps restarting',
     why: 'Since 0.28, the probes call /livez and /readyz, which etcd introduced in 3.5.11.',
     docs: [

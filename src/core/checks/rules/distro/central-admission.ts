@@ -19,6 +19,7 @@ export const centralAdmissionRule: Rule = {
   id: 'central-admission',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
+  stops: 'api',
   title: 'Invalid admission webhook',
   why: 'The control plane calls central admission webhooks itself, and exits if one has no valid address. They require a licence.',
   docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],

@@ -79,6 +79,7 @@ export const componentFlagRules: readonly Rule[] = [
     id: 'flag-format',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
+    stops: 'its-pod',
     title: 'Malformed flag',
     why: 'Write --name=value, or name and value as two items. Otherwise the process exits.',
     docs: [startupSource],

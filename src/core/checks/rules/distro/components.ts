@@ -133,6 +133,7 @@ export const componentRules: readonly Rule[] = [
   {
     id: 'scheduler-needs-nodes',
     severity: 'error',
+    stops: 'api',
     title: 'Virtual scheduler without synced nodes',
     why: 'The virtual scheduler must see the nodes of the host cluster. Without them, the control plane exits at startup.',
     docs: [validationSourceCitation],

@@ -70,6 +70,7 @@ export const kubernetesTagRules: readonly Rule[] = [
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     hiddenIfSeveralEnabled: 'distributions',
+    stops: 'its-pod',
     title: 'Invalid Kubernetes image tag',
     why: 'Tags are a v and a full version, such as v1.31.1. Since 0.25 they may end in -full or -fips; earlier charts also accept pre-releases.',
     docs: [initContainersSource, 'loft-sh/kubernetes .github/workflows/release.yaml'],

@@ -162,6 +162,7 @@ export const patchTooOldRule: Rule = {
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.37' },
+  stops: 'api',
   title: 'This patch release does not have the setting yet',
   why: 'Helm rejects settings that a chart does not have.',
   docs: ['https://github.com/loft-sh/vcluster/releases'],

@@ -49,7 +49,6 @@ export const corednsRules: readonly Rule[] = [
   {
     id: 'coredns-disabled',
     severity: ({ values }) => (hasPrivateNodes(values) ? 'info' : 'warning'),
-    stops: 'workloads',
     title: 'No DNS in the virtual cluster',
     why: 'Service names resolve only if you install your own DNS server. On shared nodes, the syncer also waits for its Service before it creates any pod.',
     docs,
@@ -58,6 +57,7 @@ export const corednsRules: readonly Rule[] = [
       return [
         {
           paths: [enabledPath],
+          stops: 'workloads',
           message: hasPrivateNodes(values)
             ? t`CoreDNS is disabled, so Service names do not resolve.`
             : t`CoreDNS is disabled, so no workload starts until the Service kube-system/kube-dns exists.`,

@@ -34,6 +34,7 @@ export const budgetValueRules: readonly Rule[] = [
     id: 'pdb-both',
     severity: 'error',
     versions: { from: '0.31' },
+    stops: 'api',
     title: 'Both minAvailable and maxUnavailable are set',
     why: 'A disruption budget takes only one of them. With both, the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],

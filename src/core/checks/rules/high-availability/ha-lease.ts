@@ -43,6 +43,7 @@ export const leaderElectionRules: readonly Rule[] = [
   {
     id: 'ha-lease-order',
     severity: 'error',
+    stops: 'api',
     title: 'Leader lease is too short',
     why: 'The leader must be able to renew its lease before it expires. Otherwise every replica exits at startup.',
     docs: leaderElectionSources,
@@ -68,6 +69,7 @@ export const leaderElectionRules: readonly Rule[] = [
   {
     id: 'ha-lease-positive',
     severity: 'error',
+    stops: 'api',
     title: 'Leader election time below 1 second',
     why: 'All three times must be at least 1 second, or every replica exits at startup. A time set to null counts as 0.',
     docs: leaderElectionSources,
@@ -194,6 +196,7 @@ export const leaderElectionRules: readonly Rule[] = [
   {
     id: 'ha-renew-retry',
     severity: 'error',
+    stops: 'api',
     title: 'Renew deadline is too short',
     why: 'At least one retry must fit before the deadline, and it may come after up to 1.2 times retryPeriod. Otherwise every replica exits at startup.',
     docs: leaderElectionSources,

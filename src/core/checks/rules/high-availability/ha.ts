@@ -89,6 +89,7 @@ export const haReplicaRules: readonly Rule[] = [
   {
     id: 'ha-replicas-invalid',
     severity: 'error',
+    stops: 'its-pod',
     title: 'Invalid number of replicas',
     why: 'It must be a whole number, 0 or more.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.36.1'],

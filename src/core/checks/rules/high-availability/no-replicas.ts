@@ -48,13 +48,13 @@ export const noReplicasRules: readonly Rule[] = [
     id: 'etcd-replicas-zero',
     severity: ({ topology }) => (topology.etcdReplicas < 0 ? 'error' : 'warning'),
     hiddenIfSeveralEnabled: 'backing-stores',
-    stops: 'api',
     title: 'No etcd members',
     why: 'The control plane waits 10 minutes for etcd and then exits. Kubernetes rejects negative numbers.',
     docs: ['loft-sh/vcluster pkg/etcd/util.go@v0.36.1'],
     check: (context) =>
       findStoppedWorkloads(context, 'etcd').map((workload) => ({
         paths: [valuePaths.etcdReplicas],
+        stops: 'api',
         message: t`With ${workload.replicas} members, the control plane has no backing store, so the API is down.`,
         fix: buildScaleUpFix(context, workload, suggestEtcdMemberCount(context)),
       })),

@@ -6,13 +6,12 @@ import {
 } from '../../../cluster/topology/resources/resources.ts'
 import { quantityToNumber, bytesPerMebibyte } from '../../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { read, isPathPrefix } from '../../../text/values/tree.ts'
+import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Edit } from '../../../config.ts'
 import type { Fix, RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName, toShortText } from '../../engine/wording.ts'
-import { valuePaths } from '../../../cluster/topology/paths.ts'
 
 // These rules check the format and the units of the CPU and memory quantities in requests and limits.
 
@@ -35,6 +34,7 @@ export const resourceUnitRules: readonly Rule[] = [
   {
     id: 'resources-quantity',
     severity: 'error',
+    stops: 'its-pod',
     title: 'Invalid resource quantity',
     why: 'A quantity is a number with a unit such as m, Mi or Gi, without a space.',
     docs: [quantityDocs],
@@ -163,7 +163,7 @@ function reportSuspiciousUnit(context: RuleContext, quantity: Quantity): RawFind
   const finding: RawFinding = {
     paths: [path],
     message: describeSuspiciousUnit(quantity),
-    ...(fitsNoNode && { stops: isPathPrefix(valuePaths.coredns, path) ? 'dns' : 'api' }),
+    ...(fitsNoNode && { stops: 'its-pod' }),
   }
   const unitFix = buildIntendedUnitFix(context, quantity)
   return unitFix ? { ...finding, fix: unitFix } : finding

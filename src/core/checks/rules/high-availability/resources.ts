@@ -138,6 +138,7 @@ export const resourceRules: readonly Rule[] = [
   {
     id: 'resources-request-over-limit',
     severity: 'error',
+    stops: 'its-pod',
     title: 'Resource request is above its limit',
     why: 'Kubernetes rejects this. Helm merges your values with the defaults, so a limit alone can already be below the default request.',
     docs: [chartValuesSource],

@@ -28,15 +28,15 @@ export const admissionRules: readonly Rule[] = [
     title: 'AKS Automatic may reject the chart',
     why: 'Its Deployment Safeguards forbid two Services with the same selector, which the chart has. This is inferred from its manual, and was not tried.',
     docs: ['https://learn.microsoft.com/azure/aks/deployment-safeguards'],
-    check({ cluster, host, release, renderedChart, confirmedRequirementIds }) {
+    check({ cluster, host, release, renderedChart }) {
       const [hostCheck] = listSafeguardChecks(
         { cluster, host: host ?? null, release },
         renderedChart?.objects ?? [],
       )
-      if (!hostCheck || confirmedRequirementIds?.includes(hostCheck.id)) return []
+      if (!hostCheck) return []
       const excludeCommand = formatExcludeCommand(release.namespace)
       const message = t`On AKS Automatic, Deployment Safeguards may reject the chart (inferred, not tried). Exclude the namespace first: "${excludeCommand}".`
-      return [reportAtPlatformField(message)]
+      return [{ ...reportAtPlatformField(message), clearedByCheckId: hostCheck.id }]
     },
     examples: {
       bad: [

@@ -24,6 +24,7 @@ export const hostNamespaceRules: readonly Rule[] = [
     id: 'namespace-rejects-pods',
     severity: 'error',
     requiredHostFacts: ['namespaces'],
+    stops: 'api',
     title: 'The namespace rejects these pods',
     why: 'It enforces a Pod Security level. By default, the control plane runs as root, which "baseline" accepts and "restricted" rejects.',
     docs: ['https://kubernetes.io/docs/concepts/security/pod-security-admission/'],

@@ -29,6 +29,7 @@ export const noNodeFitsRules: readonly Rule[] = [
     id: 'no-node-fits',
     severity: 'error',
     requiredHostFacts: ['nodes'],
+    stops: 'its-pod',
     title: 'No node can run these pods',
     why: 'They stay Pending until a node accepts them and has enough CPU and memory.',
     docs: ['https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/'],
@@ -71,7 +72,7 @@ function checkSomeNodeFits(context: RuleContext, workload: WorkloadWithPaths): r
     message: t`No node can run the ${workload.podsDisplayName} (${describeUnfitNodes(fit)}).`,
   }
   // For CoreDNS, this is only a warning, because the API starts without DNS.
-  if (workload.name === 'CoreDNS') finding = { ...finding, severity: 'warning', stops: 'dns' }
+  if (workload.name === 'CoreDNS') finding = { ...finding, severity: 'warning', stops: 'its-pod' }
   if (hasUserSelector && wouldFitWithoutSelector(context, workload)) {
     return [{ ...finding, fix: fix.toConfirm(t`Remove the node selector`, editValue.unset(selectorPath)) }]
   }

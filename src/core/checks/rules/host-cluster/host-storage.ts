@@ -76,6 +76,7 @@ export const hostStorageRules: readonly Rule[] = [
       'storageclass-standard-ambiguous',
       'storageclass-unset',
     ],
+    stops: 'its-pod',
     title: 'The storage class does not exist',
     why: 'Without it, no volume is created, and the pod stays Pending.',
     docs: ['https://kubernetes.io/docs/concepts/storage/storage-classes/'],
@@ -98,6 +99,7 @@ export const hostStorageRules: readonly Rule[] = [
     severity: 'error',
     requiredHostFacts: ['storageClasses', 'csiDrivers'],
     replacedGuessingRuleIds: ['storageclass-eks-driver'],
+    stops: 'its-pod',
     title: 'The driver of the storage class is not installed',
     why: 'The class exists, but no volume is created, and the pod stays Pending. EKS Auto Mode has a driver of its own.',
     docs: ['https://docs.aws.amazon.com/eks/latest/userguide/create-storage-class.html'],
@@ -115,6 +117,7 @@ export const hostStorageRules: readonly Rule[] = [
     severity: (context) =>
       findIncompatibleClaims(context).some(({ affectsAllNodes }) => affectsAllNodes) ? 'error' : 'warning',
     requiredHostFacts: ['storageClasses', 'nodes'],
+    stops: 'its-pod',
     title: 'The nodes cannot attach these disks',
     why: 'Some machine types of Google Cloud, such as N4 and C4, support only Hyperdisk, which E2 and N2 do not support. The disk is created, but not attached.',
     docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/storage-overview'],

@@ -64,9 +64,10 @@ export const nodeRoomRules: readonly Rule[] = [
 
 /** Builds the model that the picture and What if use. */
 export function modelInstallation(
-  { catalog, cluster, host, values, renderedChart }: RuleContext,
+  { catalog, cluster, host, values, renderedChart, installation }: RuleContext,
   taintedNodeCount: number | null = null,
 ): InstallationModel | null {
+  if (installation !== undefined && taintedNodeCount === null) return installation
   return buildInstallationModel(
     { chart: catalog.minor, cluster, host: host ?? null },
     { manifests: renderedChart?.manifests ?? [], effectiveValues: values },

@@ -9,6 +9,8 @@ import { getTestedKubernetesRange } from '../../../chart/facts/support.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import { findContradictingPlatform } from '../../../cluster/host/find-platform.ts'
+import { platformTitles } from '../../../cluster/host/platform-titles.ts'
 
 // These rules give hints about the platform of the host cluster, such as GKE or k3s: components that it
 // lacks, and upgrades that it makes automatically.
@@ -26,6 +28,36 @@ const maxListedClasses = 5
 const httpsPort = 443
 
 export const platformHintRules: readonly Rule[] = [
+  {
+    id: 'platform-mismatch',
+    severity: 'warning',
+    requiredHostFacts: ['platform'],
+    title: 'The nodes belong to another platform',
+    why: 'Storage classes and node labels follow the chosen platform. Either that choice is wrong, or kubectl used another cluster.',
+    docs: ['https://kubernetes.io/docs/tasks/access-application-cluster/configure-access-multiple-clusters/'],
+    check({ cluster, host }) {
+      const platform = findContradictingPlatform(cluster.platform, host)
+      if (!platform || !cluster.platform) return []
+      const title = platformTitles[platform]
+      return [
+        {
+          paths: [],
+          configField: 'cluster.platform',
+          message: t`You chose ${platformTitles[cluster.platform]}, but the nodes are those of ${title}. Change the platform, or check the context of kubectl.`,
+          fix: { kind: 'confirm', title: t`Use ${title}`, patch: { cluster: { platform } } },
+        },
+      ]
+    },
+    examples: {
+      bad: [{ cluster: { platform: 'gke' }, host: { platform: 'eks' } }],
+      good: [
+        { cluster: { platform: 'eks' }, host: { platform: 'eks' } },
+        { cluster: { platform: 'talos' }, host: { platform: 'bare-metal' } },
+        { cluster: { platform: 'aks' }, host: { platform: 'other' } },
+        { cluster: { platform: 'bare-metal' }, host: { platform: 'k3s' } },
+      ],
+    },
+  },
   {
     id: 'gke-auto-upgrade',
     severity: 'info',

@@ -131,6 +131,7 @@ const storeRule: Rule = {
   versions: { from: '0.26' },
   // The findings are hidden if several backing stores are enabled.
   hiddenIfSeveralEnabled: 'backing-stores',
+  stops: 'api',
   title: 'Store is not supported without a host cluster',
   why: 'Without a host cluster, etcd cannot run in its own pods. SQLite works on one control-plane machine, and embedded etcd on several.',
   docs: [
@@ -202,6 +203,7 @@ const workerNameRule: Rule = {
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.31' },
+  stops: 'api',
   title: 'Invalid Docker worker name',
   why: 'Each worker needs a name of its own. The CLI stops otherwise, and during an upgrade it has already stopped the cluster by then.',
   docs: [dockerDriverSource],

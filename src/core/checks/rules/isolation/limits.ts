@@ -20,6 +20,7 @@ export const limitRangeRules: readonly Rule[] = [
   {
     id: 'limitrange-below-request',
     severity: 'error',
+    stops: 'its-pod',
     title: 'Default limit is below the request',
     why: 'The LimitRange sets its default limit on every container without one, including the control plane. Kubernetes rejects limits below the request.',
     docs: [limitRangeTemplateSource, 'https://kubernetes.io/docs/concepts/policy/limit-range/'],
@@ -80,6 +81,7 @@ export const controlPlaneQuotaRules: readonly Rule[] = [
     id: 'quota-own-pods',
     severity: 'error',
     hidesAllFindingsOf: ['quota-needs-requests'],
+    stops: 'its-pod',
     title: 'The quota rejects the control plane',
     why: 'A quota for CPU or memory requires every pod to set its own, including the control plane and CoreDNS. A LimitRange sets defaults for them.',
     docs: ['https://kubernetes.io/docs/concepts/policy/resource-quotas/', 'loft-sh/vcluster issue 1746'],
@@ -102,6 +104,7 @@ export const controlPlaneQuotaRules: readonly Rule[] = [
   {
     id: 'limitrange-own-pods',
     severity: 'error',
+    stops: 'its-pod',
     title: 'The LimitRange rejects the control plane',
     why: 'Its bounds apply to every container in the namespace, including the control plane, init containers, etcd and CoreDNS.',
     docs: ['https://kubernetes.io/docs/concepts/policy/limit-range/', 'loft-sh/vcluster issue 1678'],

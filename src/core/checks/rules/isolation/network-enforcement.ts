@@ -33,21 +33,19 @@ export const networkEnforcementRule: Rule = {
     'loft-sh/vcluster-docs configure/vcluster-yaml/policies/network-policy.mdx',
     'https://docs.aws.amazon.com/eks/latest/userguide/cni-network-policy-configure.html',
   ],
-  check({ values, cluster, confirmedRequirementIds }) {
+  check({ values, cluster }) {
     if (!read.isTrue(values, networkPolicyEnabledPath)) return []
-    // The user can confirm in the list of host requirements that the network plugin enforces policies.
-    const isEnforcementConfirmed = confirmedRequirementIds?.includes(enforcementCheckId)
-    if (isEnforcementConfirmed) return []
+    const finding = { paths: [networkPolicyEnabledPath], clearedByCheckId: enforcementCheckId }
 
     // With private nodes, the policies do not isolate tenants anyway. So the finding stays an `info` on every
     // platform.
     const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
     const formatPlatformWarning = warningsByPlatform[cluster.platform ?? 'other']
     if (formatPlatformWarning && !hasPrivateNodes) {
-      return [{ paths: [networkPolicyEnabledPath], message: formatPlatformWarning(), severity: 'warning' }]
+      return [{ ...finding, message: formatPlatformWarning(), severity: 'warning' }]
     }
     const message = t`The network plugin of the host cluster must support network policies.`
-    return [{ paths: [networkPolicyEnabledPath], message }]
+    return [{ ...finding, message }]
   },
   examples: {
     bad: [

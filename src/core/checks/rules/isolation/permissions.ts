@@ -229,20 +229,18 @@ function checkKubeconfigSecretAccess({
   release,
   renderedChart,
   isInWebPage,
-  confirmedRequirementIds,
 }: RuleContext): readonly RawFinding[] {
-  return listMissingExportRoles(values, release, renderedChart?.manifests ?? [])
-    .filter(({ check }) => !confirmedRequirementIds?.includes(check.id))
-    .map((missingRole) => ({
-      paths: [missingRole.path],
-      // The remedy may exist already, and only the page lets the user say so.
-      ...(isInWebPage && { stops: 'api' as const }),
-      message: t`The control plane will not become ready without a Role in ${missingRole.namespace}. That Role also lets it read and change all Secrets there.`,
-      fix: fix.toConfirm(
-        t`Create a Role in ${missingRole.namespace}`,
-        buildExportRoleEdit(values, missingRole),
-      ),
-    }))
+  return listMissingExportRoles(values, release, renderedChart?.manifests ?? []).map((missingRole) => ({
+    paths: [missingRole.path],
+    clearedByCheckId: missingRole.check.id,
+    // The remedy may exist already, and only the page lets the user say so.
+    ...(isInWebPage && { stops: 'api' as const }),
+    message: t`The control plane will not become ready without a Role in ${missingRole.namespace}. That Role also lets it read and change all Secrets there.`,
+    fix: fix.toConfirm(
+      t`Create a Role in ${missingRole.namespace}`,
+      buildExportRoleEdit(values, missingRole),
+    ),
+  }))
 }
 
 function buildExportRoleEdit(values: JsonObject, missingRole: MissingExportRole): Edit {

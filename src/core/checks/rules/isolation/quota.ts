@@ -87,6 +87,7 @@ export const tenantQuotaRules: readonly Rule[] = [
   {
     id: 'quota-lb',
     severity: 'error',
+    stops: 'api',
     title: 'The quota forbids the load balancer',
     why: 'The Service of the control plane counts against the quota, so Kubernetes rejects it during the installation.',
     docs: ['kubernetes/kubernetes pkg/quota/v1/evaluator/core/services.go'],
@@ -177,6 +178,7 @@ export const tenantQuotaRules: readonly Rule[] = [
   {
     id: 'quota-nodeports',
     severity: 'error',
+    stops: 'api',
     title: 'The quota forbids the node ports',
     why: 'A Service of type NodePort takes two (API and kubelet), a LoadBalancer one. The default quota allows none, so Kubernetes rejects the Service.',
     docs: ['kubernetes/kubernetes pkg/quota/v1/evaluator/core/services.go', quotaTemplateSource],

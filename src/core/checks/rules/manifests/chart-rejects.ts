@@ -13,6 +13,7 @@ export const templateErrorRule: Rule = {
   id: 'chart-refuses',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
+  stops: 'api',
   title: 'Helm cannot render the chart with these values',
   why: 'If a template of the chart fails in Helm, nothing is installed.',
   docs: ['https://helm.sh/docs/chart_template_guide/debugging/', 'loft-sh/vcluster chart/templates@v0.36.1'],

@@ -75,7 +75,6 @@ const chartCannotInstallRule: Rule = {
   id: 'chart-cannot-install',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
-  stops: 'nothing',
   title: 'A chart cannot be installed',
   why: 'The control plane installs the charts in order and stops at the first failure. Only its log and an annotation report that.',
   docs: [helmSource, 'loft-sh/vcluster pkg/controllers/deploy/deploy.go@v0.36.1'],

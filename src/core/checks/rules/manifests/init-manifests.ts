@@ -96,6 +96,7 @@ const helmFunctionsRule: Rule = {
   id: 'helm-functions-in-template',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
+  stops: 'api',
   title: 'The control plane cannot render this template',
   why: 'It renders the template with the built-in functions of Go, without those of Helm. On an error it exits; before 0.22, it retries forever.',
   docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1', 'https://pkg.go.dev/text/template#hdr-Functions'],
@@ -132,7 +133,16 @@ function checkManifestsText(values: JsonObject, path: Path): readonly RawFinding
   const manifests = listInitManifests(values).filter((manifest) => manifest.path === path)
   const firstErrorMessage = manifests.find(({ errorMessage }) => errorMessage !== null)?.errorMessage
   if (!firstErrorMessage) return []
-  const finding = { paths: [path], message: firstErrorMessage }
+  // Of several objects without a separator, the control plane applies the last one.
+  const isFatal = manifests.some(
+    ({ errorMessage, objects: [object] }) =>
+      errorMessage !== null && !(object?.['kind'] && object['apiVersion']),
+  )
+  const finding: RawFinding = {
+    paths: [path],
+    message: firstErrorMessage,
+    stops: isFatal ? 'api' : 'nothing',
+  }
   const separatorFix = buildSeparatorFix(read.string(values, path), path)
   return [separatorFix ? { ...finding, fix: separatorFix } : finding]
 }

@@ -70,6 +70,7 @@ export const initObjectRejectedRule: Rule = {
   id: 'manifest-rejected',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
+  stops: 'api',
   title: 'The virtual cluster rejects a manifest',
   why: 'The control plane applies the manifests at startup. If its API server rejects one, it exits; before 0.22, it retries forever.',
   docs: [

@@ -72,7 +72,9 @@ function isInUnrenderedPolicy(values: JsonObject, path: Path): boolean {
 function reportRejection(overrides: JsonObject, rejection: KubernetesProblem): RawFinding {
   const { kind, path, message } = rejection
   const suggestedFix = suggestFix(overrides, rejection)
-  const finding = suggestedFix ? { paths: [path], message, fix: suggestedFix } : { paths: [path], message }
+  // Helm 3 installs an object with an unknown field.
+  const stops = kind === 'unknown-field' ? 'nothing' : 'its-pod'
+  const finding: RawFinding = { paths: [path], message, stops, ...(suggestedFix && { fix: suggestedFix }) }
   const isKeyIgnored = kind === 'unknown-field' && isPathPrefix(autoUpgradePath, path)
   return isKeyIgnored ? { ...finding, severity: 'warning', title: t`vCluster ignores this key` } : finding
 }

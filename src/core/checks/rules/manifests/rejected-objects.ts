@@ -5,6 +5,7 @@ import { formatPath, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { findRejectionsWithCauses } from './rejection-causes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import type { ApiServerRejection } from '../../kubernetes/validate.ts'
 
 // These rules report rendered objects that the API server of the host cluster would reject. They differ in
 // the stage at which that happens: reading the object (`decode`), validating it (`invalid`), creating its
@@ -97,9 +98,35 @@ function reportRejections(
         objectName: formatObjectName(rejection.object),
         reason: rejection.reason,
       })
-      if (settingPath) return { paths: [settingPath], message }
-      return { paths: [], configField: 'release.name', message }
+      const stops = findRejectionScope(context, rejection)
+      if (settingPath) return { paths: [settingPath], message, stops }
+      return { paths: [], configField: 'release.name', message, stops }
     })
+}
+
+/** The control plane needs the objects of these templates. It may start although Helm fails on another. */
+const essentialTemplates = [
+  'statefulset.yaml',
+  'service.yaml',
+  'serviceaccount.yaml',
+  'config-secret.yaml',
+  'role.yaml',
+  'rolebinding.yaml',
+  'etcd-statefulset.yaml',
+  'etcd-service.yaml',
+]
+
+function findRejectionScope(
+  { renderedChart }: RuleContext,
+  { stage, object }: ApiServerRejection,
+): 'api' | 'nothing' {
+  if (stage === 'apply') return 'nothing'
+  const isEssential = renderedChart?.manifests?.some(
+    (manifest) =>
+      essentialTemplates.includes(manifest.source.replace('templates/', '')) &&
+      formatObjectName(manifest.object ?? {}) === formatObjectName(object),
+  )
+  return isEssential ? 'api' : 'nothing'
 }
 
 function formatObjectName(object: JsonObject): string {

@@ -19,6 +19,7 @@ export const accessModeRules: readonly Rule[] = [
     id: 'accessmodes-invalid',
     severity: 'error',
     hiddenIfSeveralEnabled: 'backing-stores',
+    stops: 'its-pod',
     title: 'Unusable access mode',
     why: 'Kubernetes accepts ReadWriteOnce, ReadWriteOncePod, ReadWriteMany and ReadOnlyMany, but a read-only volume cannot store data.',
     docs: ['https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes'],
@@ -32,6 +33,7 @@ export const accessModeRules: readonly Rule[] = [
     id: 'accessmodes-multiple',
     severity: 'error',
     hiddenIfSeveralEnabled: 'backing-stores',
+    stops: 'its-pod',
     title: 'Only one access mode is supported here',
     why: 'The chart renders the list without commas, so Kubernetes reads the unknown mode "ReadWriteOnce ReadWriteMany". Use volumeClaimTemplates to set several.',
     docs: [

@@ -50,7 +50,6 @@ const manifestsPath = valuePaths.hostManifestsTemplate
 export const backupJobBrokenRule: Rule = {
   id: 'backup-job-broken',
   severity: 'error',
-  stops: 'nothing',
   title: 'Scheduled backups will fail',
   why: 'The CronJob among the host manifests needs the store that it was written for, a schedule, a number of backups to keep, and a place for them. For etcd, it can call only the programs in the image of etcd. For SQLite, it runs a command in the control plane.',
   docs: ['https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/'],

@@ -23,6 +23,7 @@ export const claimTemplateRules: readonly Rule[] = [
     id: 'vct-no-data',
     severity: 'error',
     hiddenIfSeveralEnabled: 'backing-stores',
+    stops: 'its-pod',
     title: 'No volumeClaimTemplate named "data"',
     why: 'Your templates replace that of the chart, but the container still mounts "data". Without it, no pod is created.',
     docs: chartSources,

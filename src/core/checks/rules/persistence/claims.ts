@@ -53,6 +53,7 @@ export const claimSizeRules: readonly Rule[] = [
     id: 'size-invalid',
     severity: 'error',
     hiddenIfSeveralEnabled: 'backing-stores',
+    stops: 'its-pod',
     title: 'Invalid volume size',
     why: 'A size is a number with a unit and no space, such as 10Gi.',
     docs: ['https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/'],

@@ -82,6 +82,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-claim-missing',
     severity: 'error',
+    stops: 'its-pod',
     title: 'The data volume has no name',
     why: 'Without claimName, Kubernetes rejects the pod.',
     docs: ['https://kubernetes.io/docs/reference/kubernetes-api/config-and-storage-resources/volume/'],
@@ -98,6 +99,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-name',
     severity: 'error',
+    stops: 'its-pod',
     title: 'No volume named "data"',
     why: 'The container mounts a volume of that name. Without it, Kubernetes rejects the pod.',
     docs: [statefulSetSource],

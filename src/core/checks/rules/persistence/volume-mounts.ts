@@ -25,6 +25,7 @@ export const volumeMountRules: readonly Rule[] = [
     id: 'binaries-volume',
     severity: 'error',
     hidesSameSettingFindingsOf: ['chart-refuses'],
+    stops: 'its-pod',
     title: 'No volume named "binaries"',
     why: 'The Kubernetes binaries are unpacked into it. An empty list also breaks the YAML of the chart.',
     docs: [statefulSetSource],
@@ -37,6 +38,7 @@ export const volumeMountRules: readonly Rule[] = [
   {
     id: 'mount-path-clash',
     severity: (context) => (hasExactMountClash(context) ? 'error' : 'warning'),
+    stops: 'its-pod',
     title: 'Duplicate mount path',
     why: 'Kubernetes rejects two mounts with the same path. With a slash at the end it accepts them, but one volume hides the other.',
     docs: [statefulSetSource, etcdStatefulSetSource],
@@ -57,6 +59,7 @@ export const volumeMountRules: readonly Rule[] = [
   {
     id: 'mount-without-volume',
     severity: 'error',
+    stops: 'its-pod',
     title: 'Mount without a volume',
     why: 'Each mount must name a volume of the pod. Otherwise Kubernetes rejects the pod.',
     docs: [statefulSetSource, etcdStatefulSetSource],
@@ -70,6 +73,7 @@ export const volumeMountRules: readonly Rule[] = [
   {
     id: 'volume-name-clash',
     severity: (context) => (hasFatalNameClash(context) ? 'error' : 'warning'),
+    stops: 'its-pod',
     title: 'Duplicate volume name',
     why: 'The chart already has a volume with this name in the pod.',
     docs: [statefulSetSource, etcdStatefulSetSource],

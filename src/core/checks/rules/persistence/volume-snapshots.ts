@@ -37,6 +37,7 @@ export const volumeSnapshotRules: readonly Rule[] = [
     id: 'volume-snapshot-pair',
     severity: 'error',
     versions: { from: '0.21', to: '0.35' },
+    stops: 'api',
     title: 'Incomplete sync of volume snapshots',
     why: 'If only one of them is synced, the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.35.3'],

@@ -22,6 +22,7 @@ const chartHelpersSource = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1
 /** The repository loft-sh/vcluster has no image tags from chart 0.25 on. */
 const firstMinorWithoutOldImage = 25
 
+const publicRegistries = ['ghcr.io', 'registry.k8s.io', 'docker.io', 'quay.io']
 const movingTagNames = ['latest', 'main', 'master', 'edge', 'stable', 'dev']
 /** Matches the Kubernetes versions 1.20 to 1.39, such as `1.33.4` and `v1.33.4`. */
 const kubeVersionPattern = /^v?1\.[23]\d\./
@@ -34,6 +35,7 @@ export const imageRules: readonly Rule[] = [
   {
     id: 'image-deprecated',
     severity: ({ chartMinor }) => (chartMinor >= firstMinorWithoutOldImage ? 'error' : 'info'),
+    stops: 'its-pod',
     title: 'This image is no longer published',
     why: 'loft-sh/vcluster has had no new tags since 0.25.0. Use loft-sh/vcluster-oss (open source) or loft-sh/vcluster-pro (the default).',
     docs: ['loft-sh/vcluster .goreleaser.yaml@v0.25.0', 'loft-sh/vcluster PR 2646'],
@@ -53,6 +55,7 @@ export const imageRules: readonly Rule[] = [
   {
     id: 'image-repository-registry',
     severity: 'error',
+    stops: 'its-pod',
     title: 'This image cannot be pulled',
     why: 'The chart puts the registry in front of the repository, which already starts with one.',
     docs: [chartHelpersSource],
@@ -121,6 +124,7 @@ export const imageRules: readonly Rule[] = [
   {
     id: 'image-tag-v',
     severity: 'error',
+    stops: 'its-pod',
     title: 'This image cannot be pulled',
     why: 'Unlike Kubernetes, vCluster tags its images without a leading v.',
     docs: ['loft-sh/vcluster .goreleaser.yaml@v0.36.1'],
@@ -166,6 +170,7 @@ export const imageRules: readonly Rule[] = [
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     hidesAllFindingsOf: ['pull-secrets', 'registry-flatten'],
+    stops: 'its-pod',
     title: 'Placeholder registry',
     why: 'Names that end in .example are reserved for documentation and never exist (RFC 2606).',
     docs: ['https://www.rfc-editor.org/rfc/rfc2606'],
@@ -265,6 +270,8 @@ function checkRegistryInRepository(values: JsonObject, imagePath: Path): readonl
   return [
     {
       paths: [imageRepositoryPath, usedRegistryPath],
+      // A mirror may keep the original registry in its paths.
+      ...(!publicRegistries.includes(usedRegistry) && usedRegistry !== firstPart && { stops: 'nothing' }),
       message: t`Kubernetes would try to pull ${pulledImage}.`,
       fix: fix.safe(t`Remove ${firstPart} from the repository`, ...edits),
     },
@@ -339,7 +346,11 @@ function checkRegistryFormat(values: JsonObject, path: Path): readonly RawFindin
     validRegistry === ''
       ? fix.safe(t`Use the default`, editValue.unset(path))
       : fix.safe(t`Use ${validRegistry}`, editValue.set(path, validRegistry))
-  return [{ paths: [path], message: t`"${registry}" is not a valid image registry.`, fix: suggestedFix }]
+  // Container runtimes accept capitals in the name of a host.
+  const stops = registry.includes('/') ? 'its-pod' : 'nothing'
+  return [
+    { paths: [path], stops, message: t`"${registry}" is not a valid image registry.`, fix: suggestedFix },
+  ]
 }
 
 function imageExample(image: JsonObject): RuleExample {

@@ -30,6 +30,7 @@ const nonRoot = { runAsNonRoot: true }
 export const nonRootRule: Rule = {
   id: 'runasnonroot-uid0',
   severity: 'error',
+  stops: 'its-pod',
   title: 'The kubelet will not start the pod',
   why: 'The chart adds its default user 0 to your security context, which is root. Init containers and etcd run as root unless you name a user.',
   docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],

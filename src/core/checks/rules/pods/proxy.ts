@@ -55,6 +55,7 @@ function podIdentityExample(noProxyValue: string): RuleExample {
 export const noProxyIncompleteRule: Rule = {
   id: 'no-proxy-incomplete',
   severity: 'error',
+  stops: 'api',
   title: 'Internal connections go through the proxy',
   why: 'NO_PROXY is compared with the address as it is written. The control plane reaches etcd by a name without .svc, and the API of the host cluster by its IP address.',
   docs: [

@@ -95,6 +95,7 @@ export const securityContextRules: readonly Rule[] = [
   {
     id: 'pss-value',
     severity: 'error',
+    stops: 'api',
     title: 'Invalid pod security standard',
     why: 'It must be privileged, baseline or restricted. Otherwise the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],

@@ -19,7 +19,6 @@ export const fleetRules: readonly Rule[] = [
   {
     id: 'fleet-setting-not-shareable',
     severity: 'error',
-    stops: 'nothing',
     title: 'Several virtual clusters cannot share this',
     why: 'A node port, an address or a database belongs to one virtual cluster. The second one is rejected, gets no traffic, or destroys the data of the first.',
     docs: ['https://kubernetes.io/docs/concepts/services-networking/service/'],

@@ -70,6 +70,7 @@ export const namespaceRules: readonly Rule[] = [
   {
     id: 'namespace-pattern',
     severity: 'error',
+    stops: 'api',
     title: 'Invalid namespace name',
     why: 'It can contain lowercase letters, digits and dashes, must start and end with a letter or digit, and has at most 63 characters. It must not be a number or a YAML keyword, because the chart writes it without quotes.',
     docs: ['https://kubernetes.io/docs/concepts/overview/working-with-objects/names/'],
@@ -120,6 +121,7 @@ export const namespaceRules: readonly Rule[] = [
   {
     id: 'service-name-taken',
     severity: 'error',
+    stops: 'api',
     title: 'Service name is already in use',
     why: 'The chart creates a Service with the name of the release, and Helm does not adopt objects that it did not create.',
     docs: ['loft-sh/vcluster chart/templates/service.yaml@v0.36.1'],
@@ -142,6 +144,7 @@ export const releaseNameRules: readonly Rule[] = [
   {
     id: 'release-name-length',
     severity: 'error',
+    stops: 'api',
     title: 'Release name is too long',
     why: 'A label of each pod contains the name and a hash, and labels have at most 63 characters. With a longer name, no pod is created.',
     docs: [
@@ -192,6 +195,7 @@ export const releaseNameRules: readonly Rule[] = [
       const mayBeAccepted = dnsLabelPattern.test(release.name) && cluster.kubeVersion === null
       return mayBeAccepted ? 'warning' : 'error'
     },
+    stops: 'api',
     title: 'Invalid release name',
     why: 'Helm accepts this name, but Kubernetes rejects the Services named after it, so the installation fails halfway.',
     docs: [
@@ -215,6 +219,7 @@ export const releaseNameRules: readonly Rule[] = [
   {
     id: 'release-name-yaml-type',
     severity: 'error',
+    stops: 'api',
     title: 'Release name is not read as a string',
     why: 'The chart writes it without quotes, so Kubernetes gets a boolean, a number or null, and rejects it.',
     docs: [

@@ -29,6 +29,7 @@ const perNodeTerm = { ...controlPlaneSelector, topologyKey: 'kubernetes.io/hostn
 export const affinityShapeRule: Rule = {
   id: 'affinity-shape',
   severity: 'error',
+  stops: 'its-pod',
   title: 'Invalid affinity rule',
   why: 'Required terms need a topologyKey. Preferred terms need a weight from 1 to 100, and a podAffinityTerm that contains the rest.',
   docs: ['https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/#scheduling'],

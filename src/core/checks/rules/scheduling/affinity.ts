@@ -43,6 +43,7 @@ export const antiAffinityNodeCountRules: readonly Rule[] = [
     id: 'antiaffinity-needs-nodes',
     hidesAllFindingsOf: ['coredns-pending'],
     severity: getPendingPodsSeverity,
+    stops: 'api',
     title: 'Too few nodes for required anti-affinity',
     why: 'A pod without a node of its own stays Pending. An etcd cluster that lacks a member may not survive another failure.',
     docs: [schedulingDocs],

@@ -21,6 +21,7 @@ export const labelAndEnvValueRules: readonly Rule[] = [
   {
     id: 'label-values-string',
     severity: 'error',
+    stops: 'its-pod',
     title: 'Value must be a string',
     why: 'Node selectors and environment variables must be strings, but the chart passes numbers and booleans on unchanged.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
@@ -37,6 +38,7 @@ export const labelAndEnvValueRules: readonly Rule[] = [
     id: 'pod-labels-reserved',
     hidesSameSettingFindingsOf: ['flux-key-twice'],
     severity: 'error',
+    stops: 'its-pod',
     title: 'Reserved pod label',
     why: 'The labels app and release connect the pods to their StatefulSet and Services. If you override one, Kubernetes rejects the pods.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],

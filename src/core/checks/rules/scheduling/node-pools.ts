@@ -159,7 +159,7 @@ function reportAffinityConflict(workload: WorkloadWithPaths): RawFinding {
     paths: [affinityPath, selectorPath],
     message: t`No node can match both the selector and the affinity, so the ${workload.podsDisplayName} stay Pending.`,
     severity: workload.name === 'CoreDNS' ? 'warning' : 'error',
-    stops: workload.name === 'CoreDNS' ? 'dns' : 'api',
+    stops: 'its-pod',
     fix: fix.toConfirm(t`Remove the node affinity`, editValue.unset(affinityPath)),
   }
 }

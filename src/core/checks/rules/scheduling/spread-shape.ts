@@ -21,6 +21,7 @@ const doNotScheduleTypoPattern = /^do/i
 export const invalidSpreadFieldsRule: Rule = {
   id: 'spread-values',
   severity: 'error',
+  stops: 'its-pod',
   title: 'Invalid topology spread constraint',
   why: 'It needs a topologyKey, maxSkew of 1 or more, and DoNotSchedule or ScheduleAnyway. minDomains works only with DoNotSchedule.',
   docs,
@@ -41,6 +42,7 @@ export const invalidSpreadFieldsRule: Rule = {
 export const spreadDuplicateRule: Rule = {
   id: 'spread-duplicate',
   severity: 'error',
+  stops: 'its-pod',
   title: 'Duplicate topology spread constraint',
   why: 'A pod can have only one constraint for each combination of topologyKey and whenUnsatisfiable.',
   docs,

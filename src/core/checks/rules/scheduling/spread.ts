@@ -60,6 +60,7 @@ export const spreadConstraintRules: readonly Rule[] = [
     id: 'spread-needs-zones',
     hidesAllFindingsOf: ['coredns-pending'],
     severity: getPendingPodsSeverity,
+    stops: 'api',
     title: 'Too few zones or nodes for a required spread',
     why: 'With fewer zones than minDomains, each zone takes at most maxSkew pods. The other pods stay Pending.',
     docs,
@@ -283,7 +284,15 @@ function checkZoneLabels(context: RuleContext, constraint: SpreadConstraint): re
   if (haveNodesZoneLabels) return []
   const message = t`No node has the label topology.kubernetes.io/zone, so the scheduler cannot place the ${workload.podsDisplayName}.`
   const severity = getPendingPodsSeverity(context)
-  return [{ paths: [path], message, severity, fix: buildScheduleAnywayFix(context, constraint) }]
+  return [
+    {
+      paths: [path],
+      message,
+      severity,
+      stops: workload.replicas > 0 ? 'its-pod' : 'nothing',
+      fix: buildScheduleAnywayFix(context, constraint),
+    },
+  ]
 }
 
 function readMaxSkew({ rawConstraint }: SpreadConstraint): number {

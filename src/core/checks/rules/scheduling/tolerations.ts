@@ -25,6 +25,7 @@ export const workloadTolerationRules: readonly Rule[] = [
   {
     id: 'toleration-invalid',
     severity: 'error',
+    stops: 'its-pod',
     title: 'Invalid toleration',
     why: 'Key, operator, value and effect must match each other. The chart passes them on unchanged.',
     docs,

@@ -134,6 +134,7 @@ function checkOpenSourceImage(context: RuleContext): readonly RawFinding[] {
     {
       paths: [repositoryPath, ...proImageFeatures.map(({ path }) => path)],
       message,
+      stops: areAllIntegrations ? 'nothing' : 'api',
       fix: fix.toConfirm(t`Use the pro image`, editValue.unset(repositoryPath)),
     },
   ]
@@ -182,7 +183,9 @@ function reportUnlicensedFeature(
   const statedLicence = context.cluster.licence
   if (statedLicence === null) finding = { ...finding, missingFact: 'licence' }
   const willCertainlyFail = statedLicence === 'none' && feature.needsProImage
-  if (willCertainlyFail) finding = { ...finding, severity: 'error' }
+  // Without a licence, other features may only be disabled.
+  const stops = isBackingStore(feature) ? 'api' : 'nothing'
+  if (willCertainlyFail) finding = { ...finding, severity: 'error', stops }
 
   // The fix replaces the feature by one that needs no licence, such as embedded etcd by deployed etcd. That
   // changes the architecture, so the fix is offered only for a new virtual cluster. A user who has chosen the

@@ -62,12 +62,16 @@ export const ingressPassthroughRule: Rule = {
   title: 'The Ingress controller may not pass TLS through',
   why: 'TLS passthrough is disabled by default. Without it, clients see a certificate named "Kubernetes Ingress Controller Fake Certificate" or "ingress.local".',
   docs: ['loft-sh/vcluster-docs manage/accessing-vcluster.mdx'],
-  check({ values, confirmedRequirementIds }) {
+  check({ values }) {
     const enabledPath = [...ingressPath, 'enabled']
     const [hostCheck] = listPassthroughChecks(values)
-    if (!hostCheck || confirmedRequirementIds?.includes(hostCheck.id)) return []
+    if (!hostCheck) return []
     return [
-      { paths: [enabledPath], message: t`The Ingress controller needs the flag --enable-ssl-passthrough.` },
+      {
+        paths: [enabledPath],
+        clearedByCheckId: hostCheck.id,
+        message: t`The Ingress controller needs the flag --enable-ssl-passthrough.`,
+      },
     ]
   },
   examples: {

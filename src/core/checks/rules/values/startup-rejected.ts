@@ -19,6 +19,7 @@ export const startupRejectionRules: readonly Rule[] = [
     id: 'start-refused',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
+    stops: 'api',
     title: 'The control plane will not start',
     why: 'Helm installs this value, but the control plane rejects it and exits, so its pod restarts again and again.',
     docs: ['loft-sh/vcluster config/config.go@v0.36.1', 'loft-sh/vcluster pkg/config/validation.go@v0.36.1'],

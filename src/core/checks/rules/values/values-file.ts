@@ -44,6 +44,7 @@ export const schemaRules: readonly Rule[] = [
     id: 'value-key-unknown',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
+    stops: 'api',
     title: 'Unknown setting',
     why: 'Helm rejects the whole file if it contains a key that the chart does not know.',
     docs: [
@@ -75,6 +76,7 @@ export const schemaRules: readonly Rule[] = [
     id: 'value-refused',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
+    stops: 'api',
     title: 'Helm rejects this value',
     why: 'The schema of the chart defines the type of each setting.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.36.1'],

@@ -52,6 +52,7 @@ export const kubeOvnSetupRule: Rule = {
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.37' },
+  stops: 'api',
   title: 'Incomplete Kube-OVN settings',
   why: 'Kube-OVN needs private nodes, a VPC and subnets. Otherwise the control plane exits at startup.',
   docs: ['loft-sh/vcluster pkg/config/validation.go@v0.37.0-rc.1'],

@@ -30,6 +30,7 @@ export const autoNodesRule: Rule = {
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.28' },
+  stops: 'api',
   title: 'Invalid node pools',
   why: 'Each group needs a unique provider, and each pool a unique name. Otherwise the control plane exits at startup.',
   docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],

@@ -100,7 +100,6 @@ const rules: readonly Rule[] = [
   {
     id: 'replicate-not-a-name',
     severity: 'error',
-    stops: 'nothing',
     title: 'Invalid Service name',
     why: 'The control plane looks for exactly this namespace and name. It does not understand DNS names, ports or wildcards, and starts all the same.',
     docs: [serviceSyncDocsLink],

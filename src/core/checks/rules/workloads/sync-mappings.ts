@@ -26,6 +26,7 @@ export const syncMappingRules: readonly Rule[] = [
     id: 'sync-gateways',
     severity: 'error',
     versions: { from: '0.35' },
+    stops: 'api',
     title: 'Invalid Gateway mappings',
     why: 'Each Gateway needs its own target outside the system namespaces, and each override a mapped Gateway. Otherwise the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
@@ -63,6 +64,7 @@ export const syncMappingRules: readonly Rule[] = [
     id: 'sync-mappings',
     severity: 'error',
     versions: { from: '0.23' },
+    stops: 'api',
     title: 'Invalid mapping',
     why: 'Both sides have the form namespace/name. A wildcard maps to a wildcard or a namespace, and at least one mapping is required. Otherwise the control plane exits.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
@@ -84,6 +86,7 @@ export const syncMappingRules: readonly Rule[] = [
     id: 'sync-namespaces',
     severity: 'error',
     versions: { from: '0.26' },
+    stops: 'api',
     title: 'Invalid namespace mappings',
     why: 'At least one mapping is required, a wildcard must map to a wildcard, and each host namespace can be used once. Otherwise the control plane exits.',
     docs: [

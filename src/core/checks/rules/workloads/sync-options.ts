@@ -96,19 +96,15 @@ function checkRequiredSyncs({ values }: RuleContext): readonly RawFinding[] {
   return findings
 }
 
-function checkWorkloadAccount({
-  values,
-  release,
-  isInWebPage,
-  confirmedRequirementIds,
-}: RuleContext): readonly RawFinding[] {
+function checkWorkloadAccount({ values, release, isInWebPage }: RuleContext): readonly RawFinding[] {
   if (!isSectionSwitchedOn(values, 'sync.toHost.serviceAccounts')) return []
   const findings: RawFinding[] = []
   const [dnsLoginCheck] = listDnsLoginChecks(values, release)
-  if (dnsLoginCheck && !confirmedRequirementIds?.includes(dnsLoginCheck.id)) {
+  if (dnsLoginCheck) {
     findings.push({
       paths: [serviceAccountSyncPath, ...pullSecretPaths.filter((path) => isNonEmptyListOrMap(values, path))],
       ...(isInWebPage && { stops: 'dns' }),
+      clearedByCheckId: dnsLoginCheck.id,
       title: t`CoreDNS gets no pull secret`,
       message: t`With synced service accounts, your pull secrets reach neither CoreDNS nor tenant pods. DNS will not start until you add one to the service account kube-system/coredns in the virtual cluster.`,
       fix: fix.toConfirm(t`Stop syncing service accounts`, editValue.unset(serviceAccountSyncPath)),

@@ -27,6 +27,7 @@ export const syncCustomResourcesRule: Rule = {
   id: 'sync-customresources',
   severity: 'error',
   versions: { from: '0.21' },
+  stops: 'api',
   title: 'Invalid custom resource sync',
   why: 'At startup, the control plane checks the scope, mappings and patches of each custom resource, and whether something else already syncs it. It exits on any error.',
   docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],

@@ -218,7 +218,9 @@ function explainShortage({
   canApiSurviveNodeFailure,
   neededNodeCount,
   roomlessPodCount,
+  isAssumed,
 }: NodeShortage): string {
+  if (isAssumed) return t`The taints are assumed from the roles of the nodes, and were not read.`
   const wouldMoreNodesHelp = neededNodeCount !== null
   const waitNote = wouldMoreNodesHelp
     ? t`These pods wait until more nodes join.`

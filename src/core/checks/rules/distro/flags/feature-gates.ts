@@ -62,6 +62,7 @@ export const featureGateRules: readonly Rule[] = [
     severity: 'error',
     // If several distributions are enabled, the Kubernetes version is unclear, so the rule does not apply.
     hiddenIfSeveralEnabled: 'distributions',
+    stops: 'its-pod',
     title: 'Feature gate can no longer be changed',
     why: 'When a feature is stable, Kubernetes locks its gate, and later removes it. A component that gets the other value exits at startup.',
     docs: [featureGateDocs, 'loft-sh/vcluster issue 4091'],
@@ -91,6 +92,7 @@ export const featureGateRules: readonly Rule[] = [
       return isTableCompleteForVersion(getFeatureGates(), kubeMinor) ? 'error' : 'warning'
     },
     hiddenIfSeveralEnabled: 'distributions',
+    stops: 'its-pod',
     title: 'Unknown feature gate',
     why: 'A component exits at startup if it gets a feature gate that it does not know. Kubernetes removes gates, so this often happens after an upgrade.',
     docs: [featureGateDocs],

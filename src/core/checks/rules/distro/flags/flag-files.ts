@@ -53,6 +53,7 @@ const auditFlags = ['--audit-policy-file=/etc/audit/policy.yaml', '--audit-log-p
 export const flagFileMissingRule: Rule = {
   id: 'flag-file-missing',
   severity: 'error',
+  stops: 'its-pod',
   title: 'No volume provides the file of a flag',
   why: 'The API server, the controller manager and the scheduler read their files at the start. If one is missing, the control plane exits.',
   docs: [

@@ -24,6 +24,7 @@ export const oidcFlagsRule: Rule = {
   id: 'flag-oidc',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
+  stops: 'its-pod',
   title: 'The API server rejects the OIDC flags',
   why: 'It needs an issuer with HTTPS and a client ID, and accepts either these flags or --authentication-config. Otherwise it exits.',
   docs: ['kubernetes/kubernetes pkg/kubeapiserver/options/authentication.go'],

@@ -33,6 +33,7 @@ export const removedControllerRule: Rule = {
   severity: 'error',
   versions: { to: '0.38' },
   hiddenIfSeveralEnabled: 'distributions',
+  stops: 'api',
   title: 'The control plane crashes with this Kubernetes version',
   why: 'On shared nodes, vCluster up to 0.38.0 lists cloud-node-lifecycle in --controllers. Kubernetes 1.37 no longer has that controller, and rejects the flag.',
   docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'],

@@ -45,6 +45,7 @@ export const unknownFlagRule: Rule = {
   severity: (context) => (findUnknownFlags(context).some(({ isFatal }) => isFatal) ? 'error' : 'warning'),
   // If several distributions are enabled, the Kubernetes version is unclear, so the rule does not apply.
   hiddenIfSeveralEnabled: 'distributions',
+  stops: 'its-pod',
   title: 'Unknown flag',
   why: 'A component exits at startup if it gets a flag that it does not know.',
   docs: ['https://kubernetes.io/docs/reference/command-line-tools-reference/'],

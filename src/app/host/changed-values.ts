@@ -1,0 +1,59 @@
+import { describeHost } from './describe-host.ts'
+import { t } from '../../i18n/index.ts'
+import {
+  type Config,
+  diffValues,
+  findHostStorageClass,
+  findUnmetKubeVersionForClass,
+  formatPath,
+  type Path,
+  getAtPath,
+} from '../../core/index.ts'
+import type { HostFacts } from '../../core/cluster/host/index.ts'
+
+/** The log of recent answers keeps the config before and after a paste under this ID. */
+export const getPasteControlId = (pasteTimeMs: number): string => `host-facts/${pasteTimeMs}`
+
+/** Names the values that pasted facts have changed, and the reason. */
+export function describeChangedValues(before: Config, after: Config): readonly string[] {
+  const { host } = after
+  if (!host) return []
+  const sentences = new Set<string>()
+  const otherPaths: string[] = []
+  for (const { path } of diffValues(before.overrides, after.overrides)) {
+    if (path.at(-1) !== 'storageClass') {
+      otherPaths.push(formatPath(path))
+      continue
+    }
+    const [oldClass, newClass] = [readClass(before, path), readClass(after, path)]
+    const change =
+      newClass === '' ? t`The default storage class now applies.` : t`The storage class is now ${newClass}.`
+    sentences.add(`${change} ${explainClassChange(oldClass, newClass, after.cluster, host)}`)
+  }
+  if (otherPaths.length > 0) sentences.add(t`Changed to suit ${describeHost(host)}: ${otherPaths.join(', ')}`)
+  return [...sentences]
+}
+
+function readClass({ overrides }: Config, path: Path): string {
+  const value = getAtPath(overrides, path)
+  return typeof value === 'string' ? value : ''
+}
+
+function explainClassChange(
+  oldClass: string,
+  newClass: string,
+  { platform, kubeVersion }: Config['cluster'],
+  host: HostFacts,
+): string {
+  if (host.storageClasses) {
+    if (!findHostStorageClass(newClass, host))
+      return t`None of the existing classes fits, so you must create it.`
+    if (oldClass !== '' && !findHostStorageClass(oldClass, host))
+      return t`The host cluster has no storage class ${oldClass}.`
+    return t`Of the existing classes, it suits the data and the nodes best.`
+  }
+  const neededVersion = findUnmetKubeVersionForClass(oldClass, platform, kubeVersion)
+  if (neededVersion !== null)
+    return t`${oldClass} needs Kubernetes ${neededVersion}, but the nodes run ${kubeVersion ?? ''}.`
+  return t`It is assumed for this platform, because the storage classes were not read.`
+}
