@@ -57,6 +57,7 @@ export const renderCommand = defineCommand({
   allowPositionals: true,
   run: async (options, io, paths) => {
     if (!options.batch) return printManifests(addFileArgument('render', options, paths), io)
+    if (options.trial) throw new UsageError('--trial takes one file, not --batch')
     await runBatch(io, 'render')
     return 0
   },

@@ -20,6 +20,8 @@ import { diagnoseWithoutFailure } from './health.ts'
 import { chooseMainProblem, rankProblems } from './rank-problems.ts'
 import { explainPolicyTimeouts } from './notes.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
+import { diagnoseTrial } from './trial/diagnose-trial.ts'
+import { readTrialAnswer } from './trial/read-answer.ts'
 
 // The main flow of a diagnosis: it parses the output that a user has pasted, and explains what went wrong.
 //
@@ -42,6 +44,17 @@ export function diagnoseInput(input: DiagnosisInput, referenceData: DiagnosisRef
       message: t`the text is longer than 20 MiB: it has ${input.text.length} characters. Use only its end.`,
     }
   }
+  const trial = readTrialAnswer(input.text)
+  if (!trial) return diagnoseOutput(input, referenceData)
+  // What follows a trial without rejections is about the installation, and matters more.
+  if (trial.rejections.length === 0) {
+    const later = diagnoseOutput({ ...input, text: trial.laterText }, referenceData)
+    if (later.kind !== 'unknown' || later.recognizedMessage || later.message) return later
+  }
+  return diagnoseTrial(trial, input, referenceData)
+}
+
+function diagnoseOutput(input: DiagnosisInput, referenceData: DiagnosisReferenceData): Diagnosis {
   const diagnosis = diagnoseParsedInput({
     input,
     outputWithClusters: parseOutputWithClusters(input),

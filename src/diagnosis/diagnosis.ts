@@ -92,6 +92,8 @@ export interface InconclusiveDiagnosis extends DiagnosisExtras {
   readonly reason: string | null
   /** The only failure in the text is over, because a later revision of the release is deployed. */
   readonly isResolved?: true
+  /** The host cluster has accepted every object of the trial, which says nothing about health. */
+  readonly isTrialPassed?: true
   /** The command whose output the user should add to the text next. */
   readonly next: string
   /** Symptoms to suggest, if the text is a person's own description instead of the output of a program. */

@@ -1,4 +1,4 @@
-import { listChangeEffects, summariseEffect } from '../../core/cluster/changes/index.ts'
+import { listChangeEffects, explainEffect } from '../../core/cluster/changes/index.ts'
 import { groupItems } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
@@ -111,7 +111,7 @@ function describeEffects({ planInput, plan }: ClusterPlan): string {
   const isUpgradeImpossible = plan.upgrades.length === 0
   if (isUpgradeImpossible) sentences.add(t`This virtual cluster cannot be changed in this way.`)
   for (const effect of listChangeEffects(planInput.runningRelease, planInput.newRelease)) {
-    sentences.add(summariseEffect(effect.name))
+    sentences.add(explainEffect(effect))
   }
   for (const finding of [...plan.findings.errors, ...plan.findings.warnings]) {
     sentences.add(finding.message)

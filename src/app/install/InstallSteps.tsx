@@ -25,6 +25,7 @@ import { StepBody } from './StepBody.tsx'
 import type { InstallGuide } from '../../wizard/delivery/guides.ts'
 import { FreeAlternativesOffer } from './FreeAlternativesOffer.tsx'
 import { getBaseName } from '../../core/index.ts'
+import { TrialRow } from './TrialRow.tsx'
 
 // The numbered steps of an installation, with their commands and the files that the commands read.
 
@@ -90,6 +91,7 @@ function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
       </div>
       <StepFiles step={step} guide={guide} />
       <StepBody step={step} needsBash={needsBash} />
+      {step.id === stepIds.checkHost && guide.trial && <TrialRow trial={guide.trial} />}
       {step.id === stepIds.addLicence && hasHostCluster && <FreeAlternativesOffer />}
       {isMainStep && (
         <p>

@@ -27,10 +27,16 @@ const optionPattern = /(?<=\s)(--?[a-z]\S{0,32})/
 interface ScriptBlockProps {
   readonly script: Script
   readonly isAlwaysExpanded?: boolean
+  /** Labels the collapsed input. By default, it is called values. */
+  readonly describeInput?: (lineCount: number) => string
 }
 
 /** A long input is collapsed on screen, but it is always copied in full. */
-export function ScriptBlock({ script, isAlwaysExpanded = false }: ScriptBlockProps): React.JSX.Element {
+export function ScriptBlock({
+  script,
+  isAlwaysExpanded = false,
+  describeInput = messages.valuesLineCount,
+}: ScriptBlockProps): React.JSX.Element {
   const { textBeforeInput, input, textAfterInput } = script
   const [isExpanded, setExpanded] = useState(false)
   // Every line of the input ends with a line break, so the last item of the split is empty.
@@ -48,7 +54,7 @@ export function ScriptBlock({ script, isAlwaysExpanded = false }: ScriptBlockPro
         {isCollapsible && (
           <button type="button" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
             <Icon name={isExpanded ? 'chevron-down' : 'chevron-right'} size={12} />
-            {messages.valuesLineCount(inputLineCount)}
+            {describeInput(inputLineCount)}
           </button>
         )}
         {isCollapsible && '\n'}

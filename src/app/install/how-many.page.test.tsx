@@ -20,7 +20,9 @@ test('several names give a folder for Argo CD, and a link carries them', async (
   expect(screen.getByRole('main').textContent).not.toContain('probe')
   // Argo CD would take over a release of either name.
   for (const name of ['payments', 'search'])
-    expect(screen.getByRole('main').textContent).toContain(`kubectl get namespace vcluster-${name}`)
+    expect(screen.getByRole('main').textContent).toContain(
+      `deployments,pvc \\\n  --namespace=vcluster-${name}`,
+    )
 
   await user.paste(', Mobile')
   await user.tab()

@@ -23,6 +23,7 @@ import { FaultySetting } from './FaultySetting.tsx'
 import { Symptoms } from './Symptoms.tsx'
 import { buildDiagnosisInput } from './diagnosis-input.ts'
 import { ShellCommands } from '../base/export/ShellCommands.tsx'
+import { t } from '../../i18n/index.ts'
 
 // The Troubleshoot page that asks for the output of one more command, because the cause is not known yet. The
 // user gets here in one of three ways:
@@ -57,6 +58,15 @@ export function RequestOutputPage(): React.JSX.Element {
   const isFileForOtherCluster = clusterConflictText !== null
   const otherSymptoms = result?.also ?? []
   const likelySymptoms = inconclusiveResult?.choices ?? []
+  if (inconclusiveResult?.isTrialPassed) {
+    return (
+      <>
+        <ResultTitle>{t`The trial has passed`}</ResultTitle>
+        <p className={styles['lead']}>{explanation}</p>
+        <BackButton />
+      </>
+    )
+  }
   return (
     <>
       <ResultTitle>{symptomTitle ?? messages.causeUnknownTitle()}</ResultTitle>

@@ -23,8 +23,8 @@ const details = `There are three answers: a known cause with steps, "Healthy" wi
 and no steps. Commands that change something are printed only if the text shows whose cluster it is. They are marked, and follow
 the command that confirms the cause. NAME, NAMESPACE and other words in capitals stand for what the text does not say.
 
-Exit codes: 0 healthy, or a failure in "helm history" is over; 1 a cause was found or is not known yet; 2 usage error, or
-the text is too long.`
+Exit codes: 0 healthy, a trial has passed, or a failure in "helm history" is over; 1 a cause was found or is not known yet;
+2 usage error, or the text is too long.`
 
 /** The command `diagnose`. It reads an error text from a file, or from standard input if the file is `-`. */
 export const diagnoseCommand = defineCommand({
@@ -57,5 +57,6 @@ function chooseExitCode({ diagnosis }: DiagnosisReport): ExitCode {
   // If `helm history` shows a deployed revision after the failed one, no cause is known, but nothing needs
   // repair.
   const isFailureOver = diagnosis.kind === 'unknown' && diagnosis.isResolved
-  return diagnosis.kind === 'healthy' || isFailureOver ? 0 : 1
+  const isTrialPassed = diagnosis.kind === 'unknown' && diagnosis.isTrialPassed
+  return diagnosis.kind === 'healthy' || isFailureOver || isTrialPassed ? 0 : 1
 }

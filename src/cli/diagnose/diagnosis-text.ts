@@ -18,6 +18,7 @@ export function formatDiagnosis(report: DiagnosisReport): string {
   const { diagnosis } = report
   if (diagnosis.kind === 'healthy') return toLogSafeText(formatHealthy(diagnosis, report))
   if (diagnosis.kind === 'cause') return toLogSafeText(formatKnownCause(diagnosis, report))
+  if (diagnosis.isTrialPassed) return toLogSafeText(`The trial has passed.\n${diagnosis.reason}\n`)
   return toLogSafeText(formatInconclusive(diagnosis, report))
 }
 

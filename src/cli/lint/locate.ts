@@ -99,6 +99,8 @@ export function isPrintedByDefault(
   const { severity, filePosition, paths, missingFact } = finding
   if (severity !== 'info' || notInstalledWithHelmRuleIds.has(finding.rule) || isAboutNewerChart(finding))
     return true
+  // Without this note, the limits in the user's host facts would seem to have passed.
+  if (finding.rule === 'namespace-limits-not-checked') return true
   const isAboutUnknownHostFact = missingFact !== undefined
   const isOnlyFact = isPurelyInformational(finding, hostChecks) && !printedIfWrittenRuleIds.has(finding.rule)
   if (isAboutUnknownHostFact || isOnlyFact) return false

@@ -4,6 +4,10 @@ import {
   parseKubeVersion,
   tolerateBackports,
   canRenderChartExactly,
+  type Manifest,
+  defaultConfig,
+  deriveValuesOnly,
+  resolveDeploymentMode,
 } from '../../core/index.ts'
 import type { Rendered } from '../api.d.ts'
 import { helmTemplateDefaults, type ReadingIo } from '../command.ts'
@@ -23,8 +27,8 @@ export const renderOptions = {
 } as const satisfies OptionTable
 
 /**
- * Adds `explain`, for the CLI and the library. The MCP tool does not have it: an assistant asks for single
- * objects instead.
+ * Adds `explain` and `trial`, for the CLI and the library. The MCP tool has neither: an assistant asks for
+ * single objects instead.
  */
 export const renderOptionsWithExplainFlag = {
   ...renderOptions,
@@ -32,12 +36,17 @@ export const renderOptionsWithExplainFlag = {
     type: 'flag',
     help: 'name the settings that decide each line: as comments, or as "origins" in JSON',
   },
+  trial: {
+    type: 'flag',
+    help: 'print only pods, claims and Roles, for "kubectl create --dry-run=server -f -"',
+  },
 } as const satisfies OptionTable
 
 interface RenderInput extends ReleaseInput {
   readonly upgrade?: boolean | undefined
   readonly kubeVersion?: string | undefined
   readonly explain?: boolean | undefined
+  readonly trial?: boolean | undefined
 }
 
 interface ExplainSettings {
@@ -74,6 +83,8 @@ async function loadAndRender(input: RenderInput, io: ReadingIo): Promise<RenderR
   const { kubeVersion = helmTemplateDefaults.kubeVersion, upgrade: isUpgrade = false } = input
   if (!parseKubeVersion(kubeVersion))
     throw new UsageError(`"${kubeVersion}" is not a valid Kubernetes version`)
+  if (input.trial && (input.explain || isUpgrade))
+    throw new UsageError('--trial is for a new virtual cluster, and takes neither --upgrade nor --explain')
   const loadedRelease = await loadRelease(io, input, helmTemplateDefaults)
   const rendered = renderRelease(io, loadedRelease, { isUpgrade, kubeVersion })
   // The version may come from the file, such as a HelmRelease, and not from an option. A reconstructed chart
@@ -82,7 +93,10 @@ async function loadAndRender(input: RenderInput, io: ReadingIo): Promise<RenderR
     warnIfChartUnverified(io, loadedRelease.chart)
   if (!rendered) return { ok: false }
 
-  const { manifests, values: overrides, config: vclusterConfig, configHash } = rendered
+  const { values: overrides, config: vclusterConfig, configHash } = rendered
+  const manifests = input.trial
+    ? await convertToTrial(rendered.manifests, loadedRelease, { overrides, isUpgrade, kubeVersion })
+    : rendered.manifests
   const docs = input.explain
     ? await explainManifests(
         manifests,
@@ -115,4 +129,18 @@ async function explainManifests(
   }
   const { yours: userSettingTraces, defaults: chartDefaultTraces } = traces
   return attachOrigins(manifests, [...userSettingTraces, ...chartDefaultTraces].flat())
+}
+
+/** @throws UsageError without a host cluster */
+async function convertToTrial(
+  manifests: readonly Manifest[],
+  { chart: { catalog }, release }: LoadedRelease,
+  { overrides, kubeVersion }: ExplainSettings,
+): Promise<readonly Manifest[]> {
+  const config = { ...defaultConfig, overrides, cluster: { ...defaultConfig.cluster, kubeVersion } }
+  if (resolveDeploymentMode(config))
+    throw new UsageError('--trial needs a host cluster, which Standalone and Docker do not have')
+  const { buildTrialManifests } = await import('../../core/cluster/topology/trial/objects.ts')
+  const values = deriveValuesOnly(config, catalog).effectiveValues
+  return buildTrialManifests({ manifests, values, catalog, cluster: config.cluster }, release)
 }

@@ -25,13 +25,13 @@ import { listAccountPullSecretChecks, listPodReferenceChecks } from '../cluster/
 import { findPrivateRegistries, buildRegistryCheck } from '../cluster/needs/registries.ts'
 import { listStorageChecks } from '../cluster/needs/storage.ts'
 import { listTenantWorkloadChecks } from '../cluster/needs/workloads.ts'
-import { formatCommandText } from '../text/shell/command.ts'
 import { read } from '../text/values/tree.ts'
 import { listSafeguardChecks } from '../cluster/needs/aks-safeguards.ts'
 import { listPassthroughChecks } from '../cluster/needs/tls-passthrough.ts'
 import { listExportChecks } from '../cluster/needs/kubeconfig-export.ts'
 import { listDnsLoginChecks } from '../cluster/needs/pull-secrets.ts'
 import { listEtcdCertificateChecks } from '../cluster/needs/etcd-certificate.ts'
+import { formatEnsureNamespaceCommand } from '../text/shell/ensure-namespace.ts'
 
 export type {
   AnsweredCheck,
@@ -240,7 +240,7 @@ function listNamespaceChecks(release: Release, otherChecks: readonly HostCheck[]
     help: {
       label: t`How to create it`,
       kind: 'preparation',
-      text: formatCommandText('kubectl create namespace', release.namespace),
+      text: formatEnsureNamespaceCommand(release.namespace),
     },
   }
   return [namespaceCheck]

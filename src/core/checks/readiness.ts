@@ -261,6 +261,7 @@ function summariseHostChecks(view: DerivedView, config: Config): ReadinessSummar
     return needsConfirmation && !config.confirmedChecks.includes(id)
   })
   const hasUnansweredQuestions = view.openQuestions.length > 0
-  if (hasUnansweredQuestions || hasUnconfirmedCheck) return uncheckedSummary
+  const hasUncheckedLimits = view.findings.some(({ rule }) => rule === 'namespace-limits-not-checked')
+  if (hasUnansweredQuestions || hasUnconfirmedCheck || hasUncheckedLimits) return uncheckedSummary
   return { state: 'ready', tone: 'ok', title: t`Ready` }
 }

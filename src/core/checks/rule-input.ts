@@ -1,5 +1,5 @@
 import type { RenderedRelease } from '../cluster/changes/rendered-release.ts'
-import type { Manifest, RenderResult } from '../chart/render/chart.ts'
+import type { RenderResult } from '../chart/render/chart.ts'
 import { listPathsLeftInSecretsFile } from '../text/values/split-secrets.ts'
 import { listHostChecks } from './host-checks.ts'
 import { deriveTopology } from '../cluster/topology/topology.ts'
@@ -14,6 +14,7 @@ import { analyseRunningChanges, renderReleaseForComparison } from '../cluster/ru
 import { isReleaseNameAssumed, resolvePurpose, resolveDeploymentMode } from '../cluster/assumptions/assume.ts'
 import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../text/values/scalar-spelling.ts'
 import { memoizePerObject } from '../text/memoize-per-object.ts'
+import { listObjectsOfManifests } from '../cluster/topology/workloads.ts'
 
 // Prepares the input of the rules, which check a config for faults: its values, its rendered objects and
 // facts about its environment.
@@ -95,6 +96,7 @@ export function buildRuleInput(
     valuesMarkedToFill: findValuesToFillFromComments(effectiveValues, fileText),
     unreadablePaths: [...(environment.unreadablePaths ?? []), ...pathsInSecretsFile],
     findObjectsInFolder: environment.findObjectsInFolder,
+    buildInputForOverrides: (overrides) => buildRuleInput({ ...config, overrides }, chart, environment),
     ...pickEnvironmentFields(environment),
     ...buildHostFields(config, renderedConfig),
     ...buildRenderFields(config, chart, environment, renderedConfig),
@@ -187,7 +189,7 @@ function summariseRendering(result: RenderResult): RenderedChartSummary {
     const { ok: _, ...rejection } = result
     return { rejection, kinds: [], objects: [] }
   }
-  const objects = listRenderedObjects(result.manifests)
+  const objects = listObjectsOfManifests(result.manifests)
   const kinds = objects.map((object) => object['kind'])
   return {
     rejection: null,
@@ -196,9 +198,6 @@ function summariseRendering(result: RenderResult): RenderedChartSummary {
     manifests: result.manifests,
   }
 }
-
-const listRenderedObjects = (manifests: readonly Manifest[]): readonly JsonObject[] =>
-  manifests.map(({ object }) => object).filter((object) => object !== null)
 
 /**
  * Returns a function that renders the config with other overrides, cached by the identity of the overrides
@@ -211,6 +210,6 @@ function createObjectRenderer(
 ): (overrides: JsonObject) => readonly JsonObject[] {
   return memoizePerObject((overrides: JsonObject) => {
     const { renderResult } = renderConfig({ ...config, overrides }, chart, fastEncodings)
-    return renderResult?.ok ? listRenderedObjects(renderResult.manifests) : []
+    return renderResult?.ok ? listObjectsOfManifests(renderResult.manifests) : []
   })
 }

@@ -52,6 +52,7 @@ function toRelease(config: Config, renderedConfig: RenderedConfig): RenderedRele
     helmRejections: hasRenderingFailed ? [renderResult] : rejections,
     deploymentMode: resolveDeploymentMode(config) ?? undefined,
     firstInstalledMinor: null,
+    host: config.host,
     isKubeVersionAssumed: config.cluster.kubeVersion === null,
   }
 }
@@ -196,7 +197,11 @@ function buildUpgradeCharts(
 /** Caches the upgrades to intermediate versions for each running release. Most edits do not affect them. */
 const upgradeCache = new WeakMap<
   RenderedRelease,
-  { readonly key: string; readonly upgrades: readonly IntermediateUpgrade[] }
+  {
+    readonly key: string
+    readonly host: RenderedRelease['host']
+    readonly upgrades: readonly IntermediateUpgrade[]
+  }
 >()
 
 function getIntermediateUpgrades(
@@ -207,8 +212,10 @@ function getIntermediateUpgrades(
   const key = buildIntermediateCacheKey(newRelease)
   const cached = upgradeCache.get(runningRelease)
   const upgrades =
-    cached?.key === key ? cached.upgrades : planIntermediateUpgrades(runningRelease, newRelease, charts)
-  upgradeCache.set(runningRelease, { key, upgrades })
+    cached?.key === key && cached.host === newRelease.host
+      ? cached.upgrades
+      : planIntermediateUpgrades(runningRelease, newRelease, charts)
+  upgradeCache.set(runningRelease, { key, host: newRelease.host, upgrades })
   return upgrades
 }
 

@@ -23,6 +23,13 @@ export type FindingsInput = Pick<
 
 // Part 1: linting a release, and comparing findings.
 
+/** These rules would count the running pods twice. The effects compare the change with the host's limits. */
+const newInstallationRuleIds = new Set([
+  'namespace-limitrange-rejects',
+  'namespace-quota-exceeded',
+  'namespace-quota-needs-limits',
+])
+
 const findingsCache = new WeakMap<FindingsInput, Map<string, readonly Finding[]>>()
 
 /** Returns the errors and warnings that `lint` has for a release. Each release of a plan is linted once. */
@@ -41,7 +48,9 @@ function lintRelease(input: FindingsInput, release: RenderedRelease): readonly F
     findMatchingChart(input, release),
     lintOptions,
   )
-  const errorsAndWarnings = findings.filter(({ severity }) => severity !== 'info')
+  const errorsAndWarnings = findings.filter(
+    ({ severity, rule }) => severity !== 'info' && !newInstallationRuleIds.has(rule),
+  )
   findingsByRelease.set(cacheKey, errorsAndWarnings)
   findingsCache.set(input, findingsByRelease)
   return errorsAndWarnings

@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import type { HostCheck } from '../../core/checks/host-checks.ts'
-import { type ChangeEffect, createEffect } from '../../core/cluster/changes/effect.ts'
+import { type ChangeEffect, createEffect, isRejectedByHost } from '../../core/cluster/changes/effect.ts'
 import type { RenderedRelease } from '../../core/cluster/changes/rendered-release.ts'
 import {
   type IntermediateUpgrade,
@@ -13,6 +13,8 @@ import {
   buildHarmfulFilesStep,
   buildRejectedOldValuesStep,
   buildRejectedValuesStep,
+  buildHostLimitsStep,
+  buildUncheckedLimitsSteps,
 } from './steps/blocking-steps.ts'
 import { buildUpgradeAndRecoverySteps } from './steps/cluster-steps.ts'
 import {
@@ -219,6 +221,16 @@ function correctAndCompletePlan(input: PlanInput, draft: PlanWithoutSteps): Plan
       ...buildImpossibleUpgradeSteps(correctedState, unavoidableEffects, chartVersionErrors),
     ])
   }
+  const hostEffects = [
+    ...draft.intermediateUpgrades.flatMap((upgrade) => upgrade.effects),
+    ...effects,
+  ].filter(isRejectedByHost)
+  if (hostEffects.length > 0)
+    return completePlanWithoutUpgrades(planSoFar, [
+      ...fixByHandSteps,
+      ...correctionReport.correctionSteps,
+      buildHostLimitsStep(hostEffects),
+    ])
   return completePlanWithUpgrades(input, planSoFar, correctionReport, fixByHandSteps)
 }
 
@@ -254,6 +266,7 @@ function completePlanWithUpgrades(
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
   const allSteps = [
     ...buildUncheckedUpgradeSteps(input),
+    ...buildUncheckedLimitsSteps(input.newRelease),
     // The files to create are derived from the user's own file, so they are saved before that file changes.
     ...buildSaveFilesSteps(input, filesToCreate),
     ...migrationSteps,

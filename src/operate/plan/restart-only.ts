@@ -28,7 +28,7 @@ const restartEffectIds: ReadonlySet<EffectId> = new Set([
   'no-restart',
 ])
 
-const keptStepIds = new Set(['check', 'check-host', 'mirror', 'licence', 'warnings'])
+const keptStepIds = new Set(['check', 'check-host', 'check-limits', 'mirror', 'licence', 'warnings'])
 
 const replacedStepIds = new Set([
   'choose-the-time', // The headline names the outage.

@@ -141,7 +141,7 @@ describe('a fleet', () => {
   ] as const)('%s gets steps for all names (%#)', (target, fleet, steps, mustBeFree) => {
     const delivery = delivered(plain, target, { fleet })
     expect(idsOf(delivery)).toMatch(new RegExp(`^${steps.replaceAll(' ', '.*')}`))
-    expect(commandsOf(delivery, 'check').includes('kubectl get namespace')).toBe(mustBeFree)
+    expect(commandsOf(delivery, 'check').includes('kubectl get statefulsets')).toBe(mustBeFree)
     const readme = delivery.files.filter(({ language }) => language === 'markdown')
     expect(readme.map(({ name }) => name)).toEqual(fleet === several ? ['vclusters/README.md'] : [])
     expect(namesOf(delivery).join()).not.toMatch(/do-not-commit|(?:^|,)(?:,|$)/)

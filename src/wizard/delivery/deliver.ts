@@ -10,8 +10,15 @@ import {
   downloadFormatIds,
   type DownloadInput,
   getDownloadFormat,
+  buildTrialScripts,
+  type TrialScripts,
 } from '../../core/exchange/installers/index.ts'
-import { getFleetIfSupported, type Fleet, getValuesFileName } from '../../core/index.ts'
+import {
+  getFleetIfSupported,
+  type Fleet,
+  getValuesFileName,
+  resolveDeploymentMode,
+} from '../../core/index.ts'
 import { appendReadmeSections, withShareLink } from './file-notes.ts'
 import {
   buildFleetGuide,
@@ -149,7 +156,19 @@ function buildInstallerGuide(fleet: Fleet | null, context: DeliveryContext): Ins
   return {
     ...guide,
     steps: insertBeforeFilesAreRead(guide.steps, [...placeholderSteps, ...separateFileSteps]),
+    trial: fleet ? null : buildTrial(context),
   }
+}
+
+function buildTrial({ request, decision, operations }: DeliveryContext): TrialScripts | null {
+  const { config, catalog, shell } = request
+  const { cluster, release } = config
+  if (cluster.previous || release.isUpgrade || resolveDeploymentMode(config)) return null
+  // The shell keeps the command in its history, so it never contains secrets, whatever the files do.
+  const { inValues, redactedConfig } = decision.foundSecrets
+  const { manifests, effectiveValues } =
+    inValues.length > 0 ? operations.deriveView(redactedConfig) : request.view
+  return buildTrialScripts({ manifests, values: effectiveValues, catalog, cluster }, release, shell)
 }
 
 /** Inserts steps before the first step that reads the files, or at the start if there is none. */

@@ -20,6 +20,7 @@ import {
   getDownloadFormat,
   buildDownloadValues,
   type ValuesDelivery,
+  type TrialScripts,
 } from '../../core/exchange/installers/index.ts'
 import { setUps } from '../set-ups/index.ts'
 import type { ConfigOperations, DeliveryRequest } from './request.ts'
@@ -46,6 +47,8 @@ export interface InstallGuide {
   readonly valuesFileReason: ValuesDelivery['reasonForFile']
   /** Whether the user can choose between a command that reads the file and one that needs none. */
   readonly canInlineValues: boolean
+  /** Only for a single new virtual cluster on a host cluster. */
+  readonly trial?: TrialScripts | null
   /** Why there are no files, if there are none. */
   readonly problem: string | null
 }

@@ -20,6 +20,7 @@ import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { isInMissingPath } from '../../chart/catalog/missing-settings.ts'
 import { getAtPath, isSameJson } from '../../text/values/tree.ts'
 import { softenIfTaintsAreGuessed } from './guessed-taints.ts'
+import { applyEditToValues } from '../../apply.ts'
 
 // The rule engine. It runs the rules on a configuration, drops the findings that are redundant or uncertain,
 // and verifies the fixes of the remaining findings. A "placeholder" is a value that another tool fills in
@@ -33,9 +34,38 @@ export function runRules(input: RuleInput, selectedRules: readonly Rule[] = rule
     .flatMap((rule) => softenIfTaintsAreGuessed(runSingleRule(rule, context), rule, context))
     .filter((finding) => holdsDespitePlaceholders(finding, placeholderPaths))
     .filter((finding) => !restsOnMissingSetting(finding, input))
-  const relevantFindings = removeIrrelevantFindings(certainFindings, input)
+  const relevantFindings = dropUncleanFixes(removeIrrelevantFindings(certainFindings, input), input)
   return verifyFixes(relevantFindings, context, placeholderPaths).toSorted(compareSeverity)
 }
+
+const cleanFixRuleIds = new Set(rules.filter((rule) => rule.offersOnlyCleanFixes).map(({ id }) => id))
+
+/** Drops the fixes of those rules that would leave their finding, or bring another error or warning. */
+function dropUncleanFixes(findings: readonly Finding[], input: RuleInput): readonly Finding[] {
+  let faultsBefore: ReadonlySet<string> | undefined
+  return findings.map((finding) => {
+    if (!finding.fix || !cleanFixRuleIds.has(finding.rule)) return finding
+    const { edits = [] } = finding.fix.patch
+    const fixedInput = input.buildInputForOverrides?.(edits.reduce(applyEditToValues, input.overrides))
+    faultsBefore ??= new Set(listFaultKeys(input))
+    const isClean =
+      fixedInput &&
+      listFaultKeys(fixedInput).every((key) => faultsBefore?.has(key) && key !== formatFaultKey(finding))
+    return isClean ? finding : omitFixes(finding)
+  })
+}
+
+function listFaultKeys(input: RuleInput): readonly string[] {
+  const context = buildRuleContext(input)
+  return filterApplicableRules(rules, input)
+    .flatMap((rule) => runSingleRule(rule, context))
+    .filter(({ severity }) => severity !== 'info')
+    .map(formatFaultKey)
+}
+
+/** Findings without a setting, such as those for two keys of a quota, differ in the words of the message. */
+const formatFaultKey = ({ rule, paths, message }: Finding): string =>
+  JSON.stringify([rule, paths[0] ?? message.replaceAll(/\d\S*/g, '')])
 
 function buildRuleContext(input: RuleInput): RuleContext {
   const placeholderPaths = findPlaceholderPaths(input.overrides).filter((path) => !isRenderedByChart(path))

@@ -99,6 +99,8 @@ export interface Rule {
    * violate.
    */
   readonly skipsFixSimulation?: true
+  /** A fix is offered only if all rules, run on its result, report no new error or warning. */
+  readonly offersOnlyCleanFixes?: true
 }
 
 /**
@@ -255,6 +257,8 @@ export interface RuleInput {
    * caller does not render.
    */
   readonly renderObjectsForOverrides?: (overrides: JsonObject) => readonly JsonObject[]
+  /** Builds this input for other overrides. Missing if the caller does not render. */
+  readonly buildInputForOverrides?: (overrides: JsonObject) => RuleInput
   /** Finds values that Kubernetes rejects. Missing if its schemas are not loaded. */
   readonly findKubernetesRejections?: KubernetesTypeProblemFinder
 

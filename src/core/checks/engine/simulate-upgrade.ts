@@ -1,6 +1,6 @@
 import { applyEditToValues } from '../../apply.ts'
 import { compareManifests } from '../../cluster/changes/compare-manifests.ts'
-import { type ChangeEffect, getEffectGroup } from '../../cluster/changes/effect.ts'
+import { type ChangeEffect, getEffectGroup, isRejectedByHost } from '../../cluster/changes/effect.ts'
 import type { EffectId } from '../../cluster/changes/effect-kinds.ts'
 import { listChangeEffects } from '../../cluster/changes/effects.ts'
 import { needsValueCorrection } from '../../cluster/changes/corrections.ts'
@@ -70,7 +70,8 @@ export function createUpgradeSimulator(context: RuleContext): SimulateUpgrade | 
 
 function findUpgradeRisks(runningRelease: RenderedRelease, newRelease: RenderedRelease): UpgradeRisks {
   const effects = listChangeEffects(runningRelease, newRelease).filter(
-    (effect) => effect.severity === 'error' || irreversibleEffects.has(effect.name),
+    (effect) =>
+      (effect.severity === 'error' && !isRejectedByHost(effect)) || irreversibleEffects.has(effect.name),
   )
   const changedObjects = compareManifests(runningRelease.manifests, newRelease.manifests).changed
   const changedImmutableFields = changedObjects.flatMap((change) =>

@@ -1,43 +1,42 @@
-import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import {
   type BillionthsByResource,
-  billionthsPerUnit,
   convertBillionthsToNumber,
 } from '../../text/kubernetes/exact-quantities.ts'
-import {
-  type AdmittedContainer,
-  applyLimitRangeDefaults,
-  sumResourceUsages,
-} from '../../text/kubernetes/pod-usage.ts'
+import { sumResourceUsages, type AdmittedPod } from '../../text/kubernetes/pod-usage.ts'
 import type { DecodedPod } from './containers.ts'
-import type { ApiServerDecoded } from './decode.ts'
 import type { FaultReporter } from './fault-reporter.ts'
 import { explainAlsoRequired, explainNotFound, type Reason } from './reasons.ts'
-import { countObjectsForQuota, sumWorkloadUsage, type DecodedManifest } from './resource-usage.ts'
+import { sumWorkloadUsage, type DecodedManifest } from './resource-usage.ts'
+import {
+  type LimitViolation,
+  type NamedLimitRange,
+  admitPod,
+  listContainersWithoutAmount,
+} from '../../text/kubernetes/limit-range.ts'
+import { countObjectsForQuota } from '../../text/kubernetes/object-usage.ts'
 
 // Simulates the admission controllers of Kubernetes for a release in an empty namespace. It finds pods and
 // objects that would be rejected because of the release's own LimitRange or ResourceQuota, or because their
 // service account is missing. CoreDNS is not among these objects, because the syncer creates it later.
 
-type LimitRangeItem = ApiServerDecoded<Core.LimitRangeItem>
-
 /** The objects of the release against which its pods are checked. */
 interface NamespacePolicies {
   readonly serviceAccountNames: ReadonlySet<string | undefined>
-  readonly containerLimitRanges: readonly LimitRangeItem[]
+  readonly limitRanges: readonly NamedLimitRange[]
   readonly quotas: readonly DecodedManifest[]
 }
 
-/** Matches the quota entries for CPU and memory, such as `cpu` and `limits.memory`. */
-const cpuOrMemoryQuotaPattern = /^((requests|limits)\.)?(cpu|memory)$/
-
-/** Reports what admission would reject. The objects must have passed validation. */
+/**
+ * Reports what admission would reject. The objects must have passed validation.
+ * @param hostLimitRanges add their defaults. `findHostRejections` reports their own bounds.
+ */
 export function simulateAdmission(
   objects: readonly DecodedManifest[],
   createReporter: (object: DecodedManifest) => FaultReporter,
+  hostLimitRanges: readonly NamedLimitRange[],
 ): void {
-  const policies = collectPolicies(objects)
+  const policies = collectPolicies(objects, hostLimitRanges)
   const workloadUsages: BillionthsByResource[] = []
   for (const workload of objects.filter(({ kind }) => kind === 'StatefulSet' || kind === 'Deployment')) {
     const podReporter = createReporter(workload).forField('spec', 'template', 'spec').atPodCreation()
@@ -50,14 +49,21 @@ export function simulateAdmission(
   }
 }
 
-function collectPolicies(objects: readonly DecodedManifest[]): NamespacePolicies {
+function collectPolicies(
+  objects: readonly DecodedManifest[],
+  hostLimitRanges: readonly NamedLimitRange[],
+): NamespacePolicies {
   const listObjects = (kind: string): readonly DecodedManifest[] =>
     objects.filter((object) => object.kind === kind)
   const serviceAccountNames = listObjects('ServiceAccount').map(({ metadata }) => metadata?.name)
-  const limitRangeItems = listObjects('LimitRange').flatMap(({ spec }) => spec?.limits ?? [])
+  const ownLimitRanges = listObjects('LimitRange').map(({ metadata, spec }) => ({
+    name: metadata?.name ?? '',
+    isFromHost: false,
+    items: spec?.limits ?? [],
+  }))
   return {
     serviceAccountNames: new Set([...serviceAccountNames, 'default']),
-    containerLimitRanges: limitRangeItems.filter(({ type }) => type === 'Container'),
+    limitRanges: [...ownLimitRanges, ...hostLimitRanges],
     // A quota with a scope applies only to some pods, and is not simulated.
     quotas: listObjects('ResourceQuota').filter(({ spec }) => !spec?.scopes?.length && !spec?.scopeSelector),
   }
@@ -71,107 +77,44 @@ function admitWorkloadPods(
   policies: NamespacePolicies,
   reporter: FaultReporter,
 ): BillionthsByResource {
-  const { serviceAccountNames, containerLimitRanges, quotas } = policies
+  const { serviceAccountNames, limitRanges, quotas } = policies
   const pod: DecodedPod = workload.spec?.template?.spec ?? {}
   const accountName = pod.serviceAccountName || pod.serviceAccount || 'default'
   if (!serviceAccountNames.has(accountName)) {
     reporter.reject(explainNotFound(t`service account called "${accountName}"`), 'serviceAccountName')
   }
   // Without LimitRanges and quotas, nothing else can reject the pods, and their usage is not needed.
-  if (containerLimitRanges.length === 0 && quotas.length === 0) return {}
+  if (limitRanges.length === 0 && quotas.length === 0) return {}
 
-  const admittedPod = applyLimitRangeDefaults(pod, containerLimitRanges)
-  const allContainers = [...admittedPod.containers, ...admittedPod.initContainers]
-  for (const container of allContainers) {
-    const violation = findLimitRangeViolation(container, containerLimitRanges)
-    if (violation) reporter.reject(`${container.name}: ${violation}`, 'containers')
+  const { admittedPod, violations } = admitPod(pod, limitRanges)
+  for (const violation of violations.filter(({ limitRange }) => !limitRange.isFromHost)) {
+    reporter.reject(`${violation.containerName ?? 'Pod'}: ${explainViolation(violation)}`, 'containers')
   }
   const hasPods = (workload.spec?.replicas ?? 1) > 0
   // If the pod states resources for all its containers together, they need not state their own.
   const hasPodLevelResources = Boolean(pod.resources)
-  if (hasPods && !hasPodLevelResources) rejectContainersWithoutResources(allContainers, quotas, reporter)
+  if (hasPods && !hasPodLevelResources) rejectContainersWithoutResources(admittedPod, quotas, reporter)
   return sumWorkloadUsage(workload, admittedPod)
 }
 
-/** Returns why a LimitRange rejects a container, or '' if none does. */
-function findLimitRangeViolation(
-  container: AdmittedContainer,
-  limitRanges: readonly LimitRangeItem[],
-): Reason {
-  for (const [resourceName, request] of Object.entries(container.requests)) {
-    const limit = container.limits[resourceName]
-    if (limit !== undefined && request > limit) {
-      return t`with the defaults of the LimitRange, the request for ${resourceName} is larger than the limit`
-    }
-  }
-  for (const { min = {}, max = {}, maxLimitRequestRatio = {} } of limitRanges) {
-    const violation =
-      findMinimumViolation(container, min) ||
-      findMaximumViolation(container, max) ||
-      findRatioViolation(container, maxLimitRequestRatio)
-    if (violation) return violation
-  }
-  return ''
+function explainViolation({ bound, resource, allowed }: LimitViolation): Reason {
+  if (bound === 'min') return t`the LimitRange requires more ${resource}`
+  if (bound === 'max') return t`the LimitRange allows less ${resource}`
+  if (bound === 'default')
+    return t`with the defaults of the LimitRange, the request for ${resource} is larger than the limit`
+  return explainAlsoRequired(
+    `limits.${resource} / requests.${resource} ≤ ${convertBillionthsToNumber(allowed)}`,
+  )
 }
 
-/** A minimum requires a request, and also applies to the limit if there is one. */
-function findMinimumViolation(
-  { limits, requests }: AdmittedContainer,
-  minimums: BillionthsByResource,
-): Reason {
-  for (const [resourceName, minimum] of Object.entries(minimums)) {
-    const request = requests[resourceName]
-    const limit = limits[resourceName]
-    const isRequestTooSmall = request === undefined || request < minimum
-    const isLimitTooSmall = limit !== undefined && limit < minimum
-    if (isRequestTooSmall || isLimitTooSmall) return t`the LimitRange requires more ${resourceName}`
-  }
-  return ''
-}
-
-/** A maximum requires a limit, and also applies to the request. */
-function findMaximumViolation(
-  { limits, requests }: AdmittedContainer,
-  maximums: BillionthsByResource,
-): Reason {
-  for (const [resourceName, maximum] of Object.entries(maximums)) {
-    const request = requests[resourceName] ?? 0n
-    const limit = limits[resourceName]
-    const isLimitTooLarge = limit === undefined || limit > maximum
-    if (isLimitTooLarge || request > maximum) return t`the LimitRange allows less ${resourceName}`
-  }
-  return ''
-}
-
-/** A maximum ratio requires both a limit and a request that are not zero. */
-function findRatioViolation(
-  { limits, requests }: AdmittedContainer,
-  maxRatios: BillionthsByResource,
-): Reason {
-  for (const [resourceName, maxRatioBillionths] of Object.entries(maxRatios)) {
-    const request = requests[resourceName]
-    const limit = limits[resourceName]
-    // This tests `limit / request <= maximum ratio` without a division, which would round.
-    const isWithinRatio = limit && request && limit * billionthsPerUnit <= maxRatioBillionths * request
-    if (isWithinRatio) continue
-    const maxRatio = convertBillionthsToNumber(maxRatioBillionths)
-    return explainAlsoRequired(`limits.${resourceName} / requests.${resourceName} ≤ ${maxRatio}`)
-  }
-  return ''
-}
-
-/** A quota for CPU or memory requires every container to state that resource. */
 function rejectContainersWithoutResources(
-  containers: readonly AdmittedContainer[],
+  pod: AdmittedPod,
   quotas: readonly DecodedManifest[],
   reporter: FaultReporter,
 ): void {
   const limitedResourceNames = new Set(quotas.flatMap(({ spec }) => Object.keys(spec?.hard ?? {})))
   for (const resourceName of limitedResourceNames) {
-    if (!cpuOrMemoryQuotaPattern.test(resourceName)) continue
-    const containerNames = containers
-      .filter(({ quotaUsage }) => quotaUsage[resourceName] === undefined)
-      .map(({ name }) => name)
+    const containerNames = listContainersWithoutAmount(pod, resourceName)
     if (containerNames.length > 0) {
       reporter.reject(t`the quota requires ${resourceName} for ${containerNames.join(', ')}`, 'containers')
     }

@@ -17,6 +17,7 @@ import { type DecodedMetadata, validateTopLevelMetadata } from './metadata.ts'
 import type { DecodedManifest } from './resource-usage.ts'
 import { validateDecodedValue } from './validate-value.ts'
 import { dropUnsupportedDataSource } from './volumes.ts'
+import type { NamedLimitRange } from '../../text/kubernetes/limit-range.ts'
 
 // Predicts whether the Kubernetes API server accepts rendered objects. There are three steps:
 // 1. Decode each object into its Kubernetes type.
@@ -64,6 +65,7 @@ const maxCachedResults = 300
 export function validateObjects(
   objects: readonly JsonObject[],
   kubeMinor: number,
+  hostLimitRanges: readonly NamedLimitRange[] = [],
 ): readonly ApiServerRejection[] {
   const rejections: ApiServerRejection[] = []
   const decodedObjects: DecodedManifest[] = []
@@ -78,13 +80,14 @@ export function validateObjects(
   }
   // Admission can be simulated only with valid objects.
   if (rejections.length > 0) return rejections
-  return listAdmissionRejections(decodedObjects, originalsByDecodedObject)
+  return listAdmissionRejections(decodedObjects, originalsByDecodedObject, hostLimitRanges)
 }
 
 /** Admission is simulated on the decoded objects, but each rejection must name the original object. */
 function listAdmissionRejections(
   decodedObjects: readonly DecodedManifest[],
   originalsByDecodedObject: ReadonlyMap<DecodedManifest, JsonObject>,
+  hostLimitRanges: readonly NamedLimitRange[],
 ): readonly ApiServerRejection[] {
   const rejections: ApiServerRejection[] = []
   const createReporter = (decodedObject: DecodedManifest): FaultReporter =>
@@ -92,7 +95,7 @@ function listAdmissionRejections(
       const originalObject = originalsByDecodedObject.get(decodedObject)
       if (originalObject) rejections.push({ stage, object: originalObject, path, reason })
     })
-  simulateAdmission(decodedObjects, createReporter)
+  simulateAdmission(decodedObjects, createReporter, hostLimitRanges)
   return rejections
 }
 

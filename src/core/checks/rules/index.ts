@@ -138,6 +138,7 @@ import { fluxKeyTwiceRule } from './manifests/flux-key-twice.ts'
 import { customCommandRule } from './distro/custom-command.ts'
 import { exportedTokenRules } from './access/exported-token.ts'
 import { nonRootRule } from './pods/non-root.ts'
+import { hostLimitRules } from './host-cluster/host-limits.ts'
 
 /**
  * Lists all built-in rules. A rule is one check of a vCluster configuration. The order does not matter,
@@ -205,6 +206,7 @@ export const rules: readonly Rule[] = [
   k3sDatastoreRule,
   ...hostClassRules,
   hostManifestsRule,
+  ...hostLimitRules,
   ...hostNamespaceRules,
   ...noNodeFitsRules,
   ...nodeRoomRules,

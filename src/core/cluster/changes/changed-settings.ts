@@ -3,7 +3,7 @@ import { storeDisplayNames } from '../topology/stores.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
 import { redact, redactTextAndCopies } from '../secrets/redact.ts'
 import { diffValues, getAtPath, isPathPrefix, setAtPath, splitDottedPath } from '../../text/values/tree.ts'
-import { type ChangeEffect, summariseEffect, isRenderFailure } from './effect.ts'
+import { type ChangeEffect, isRenderFailure, explainEffect } from './effect.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 import { getReleaseStore } from './effects/stores.ts'
 
@@ -40,7 +40,7 @@ export function describeEffect(
 ): string {
   const changedPaths = listUserChangedPaths(runningRelease, newRelease)
   const causePath = findCauseOfEffect(effect, runningRelease, newRelease, changedPaths)
-  const summary = summariseEffect(effect.name)
+  const summary = explainEffect(effect)
   const isSameChart = runningRelease.catalog.chartVersion === newRelease.catalog.chartVersion
   const isCausedBySetting = causePath !== null
   if (!isCausedBySetting && isSameChart) return summary

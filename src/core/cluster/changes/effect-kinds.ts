@@ -138,6 +138,10 @@ const kindsByGroup = {
       () => t`Without its service account, the control plane gets no new pods.`,
       'keep-value',
     ),
+    'host-rejects-pods': error(
+      () => t`The host cluster rejects the new pods, although Helm reports success.`,
+    ),
+    'host-rejects-addition': error(() => t`The host cluster rejects what this change adds.`),
     'service-redirected': error(() => t`The Service no longer leads to the control plane.`, 'keep-value'),
     'service-range-changed': error(
       () => t`Existing Services keep their addresses; new ones use the new range.`,

@@ -20,6 +20,8 @@ export interface ChangeEffect {
   readonly fallbackSectionPath?: Path
   /** Missing if the effect concerns the control plane. */
   readonly affectedComponent?: 'etcd'
+  /** Says what the summary of the kind cannot: the names and amounts. */
+  readonly detail?: string
   /** Only the team's rules forbid the value, so deploying it would work. */
   readonly isTeamRule?: true
 }
@@ -40,7 +42,7 @@ export const createEffect = (
   name: EffectId,
   paths: readonly Path[] = [],
   details: Partial<
-    Pick<ChangeEffect, 'severity' | 'remedySteps' | 'affectedComponent' | 'fallbackSectionPath'>
+    Pick<ChangeEffect, 'severity' | 'remedySteps' | 'affectedComponent' | 'fallbackSectionPath' | 'detail'>
   > = {},
 ): ChangeEffect => {
   const { severity, steps } = effectKinds[name]
@@ -66,3 +68,10 @@ export const getEffectGroup = (name: EffectId): EffectGroup => effectKinds[name]
 
 /** Returns one short sentence that says what happens. */
 export const summariseEffect = (name: EffectId): string => effectKinds[name].summary()
+
+export const explainEffect = ({ name, detail }: ChangeEffect): string =>
+  detail === undefined ? summariseEffect(name) : `${summariseEffect(name)} ${detail}`
+
+/** These effects compare a release with the facts of today, so they say nothing about a later change. */
+export const isRejectedByHost = ({ name }: ChangeEffect): boolean =>
+  name === 'host-rejects-pods' || name === 'host-rejects-addition'

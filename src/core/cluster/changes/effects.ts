@@ -19,6 +19,7 @@ import { listScalingEffects } from './effects/scaling-effects.ts'
 import { listDistroChangeEffects } from './effects/distro-effects.ts'
 import { listUncheckedUpgradeEffects } from './unchecked-versions.ts'
 import { isBeyondOurEngine } from '../../text/go/helm-error.ts'
+import { addHostLimitEffects } from './effects/host-limits.ts'
 
 // Lists what happens to a running virtual cluster when its release (`from`) is replaced by one with other
 // values or another chart (`to`): restarts, rejected changes and data loss.
@@ -68,7 +69,9 @@ export function listChangeEffects(
   const effects = isHostless
     ? listEffectsWithoutHostCluster(from, to, effectsOnHostCluster)
     : effectsOnHostCluster
-  const restartEffects = isHostless ? [] : listRestartEffects(from, to, effects)
+  const restartEffects = isHostless
+    ? []
+    : addHostLimitEffects(from, to, listRestartEffects(from, to, effects))
   return sortEffectsWorstFirst([
     ...effects,
     ...listInvalidValueEffects(invalidPaths, effects),

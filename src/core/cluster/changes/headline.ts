@@ -1,5 +1,11 @@
 import { t } from '../../../i18n/index.ts'
-import { type ChangeEffect, getEffectGroup, summariseEffect, type WorstEffectTexts } from './effect.ts'
+import {
+  type ChangeEffect,
+  getEffectGroup,
+  summariseEffect,
+  type WorstEffectTexts,
+  isRejectedByHost,
+} from './effect.ts'
 import type { EffectGroup, EffectId } from './effect-kinds.ts'
 import { type ChangedValueRow, effectsOfNoSingleSetting } from './rows.ts'
 import { getChartMinorNumber, type RenderedRelease } from './rendered-release.ts'
@@ -51,6 +57,10 @@ const damageTitles: readonly EffectTitle[] = [
   {
     effectIds: ['kubernetes-back'], // Kubernetes is downgraded.
     title: () => t`One change would break Kubernetes`,
+  },
+  {
+    effectIds: ['host-rejects-pods', 'host-rejects-addition'],
+    title: () => t`The limits of the namespace block this change`,
   },
   { effectIds: ['workers-deleted'], title: () => t`Workers are deleted, with their volumes` },
   { effectIds: ['nodes-deleted'], title: () => t`Pods on nodes without these labels are deleted` },
@@ -197,6 +207,8 @@ export function formatEffectGroupNote(group: EffectGroup, effects: readonly Chan
     (effect) => concernsWholeChange(effect) && getEffectGroup(effect.name) === group,
   )
   if (wholeChangeEffect) return summariseEffect(wholeChangeEffect.name)
+  if (group === damageGroup && effects.some(isRejectedByHost))
+    return hasEffect(effects, 'api-down') ? summariseEffect('api-down') : ''
   if (group === damageGroup) return t`This change is not rejected, but it causes damage.`
   if (group === rejectedGroup && !hasEffect(effects, 'chart-not-rendered'))
     return t`This change does not take effect.`

@@ -10,7 +10,7 @@ export {
 } from './compare-manifests.ts'
 export { compareValues, type ValueChange } from './compare-values.ts'
 export { type ChangeAnalysis, listChangeEffects } from './effects.ts'
-export { type ChangeEffect, releaseReplacedEffect, summariseEffect } from './effect.ts'
+export { type ChangeEffect, releaseReplacedEffect, explainEffect, summariseEffect } from './effect.ts'
 export { type EffectGroup, effectGroups } from './effect-kinds.ts'
 export {
   countUpgrades,

@@ -8,6 +8,7 @@ import type { DeploymentMode } from '../topology/without-host.ts'
 import { parseMinorNumber, toMinor } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
+import type { HostFacts } from '../host/host-facts.ts'
 
 // The type of a rendered release, and the functions that read its values and objects.
 
@@ -28,6 +29,8 @@ export interface RenderedRelease {
   /** Set if this release only estimates what runs, because the chart rejects the old values as written. */
   readonly rejectedOriginal?: RenderedRelease
   readonly topology: Topology
+  /** What was read from the host cluster while the old release ran. */
+  readonly host?: HostFacts | null | undefined
   /** Missing if the control plane runs as pods. */
   readonly deploymentMode?: DeploymentMode | undefined
   /** The chart minor (`0.30`) of the first installation; missing if unknown. */

@@ -11,6 +11,7 @@ import {
   summariseEffect,
   getEffectRank,
   isRenderFailure,
+  explainEffect,
 } from './effect.ts'
 import { type EffectId, type EffectGroup, effectGroups } from './effect-kinds.ts'
 import {
@@ -189,8 +190,8 @@ function buildRow(
     (a, b) => getEffectRank(a.name) - getEffectRank(b.name),
   )
   const { before, after } = formatOldAndNewValue(oldRelease, newRelease, path)
-  const explanation = worstEffect ? summariseEffect(worstEffect.name) : ''
-  const otherExplanations = new Set(otherEffects.map(({ name }) => summariseEffect(name)))
+  const explanation = worstEffect ? explainEffect(worstEffect) : ''
+  const otherExplanations = new Set(otherEffects.map(explainEffect))
   otherExplanations.delete(explanation)
   const looksUnchanged = path !== null && before === after
   return {

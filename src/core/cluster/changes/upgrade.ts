@@ -1,6 +1,6 @@
 import { compareSeverity } from '../topology/severity.ts'
 import type { Path } from '../../text/json.ts'
-import { type ChangeEffect, createEffect, getEffectGroup } from './effect.ts'
+import { type ChangeEffect, createEffect, getEffectGroup, isRejectedByHost } from './effect.ts'
 import type { EffectId } from './effect-kinds.ts'
 import { listChangeEffects, sortEffectsWorstFirst } from './effects.ts'
 import type { RenderedRelease } from './rendered-release.ts'
@@ -101,7 +101,7 @@ function keepMostSevereOfDuplicates(effects: readonly ChangeEffect[]): ChangeEff
 
 /** Works out how an upgrade can be rolled back, by analysing the reverse change. */
 export function analyseRollback({ from, to }: Pick<Upgrade, 'from' | 'to'>): RollbackAnalysis {
-  const reverseEffects = listChangeEffects(to, from)
+  const reverseEffects = listChangeEffects(to, from).filter((effect) => !isRejectedByHost(effect))
   const effects = reverseEffects.filter((effect) => isIrreversible(effect) || isAcceptedButDamaging(effect))
   if (effects.some(isIrreversible)) return { kind: 'reinstall', effects }
   const mustRestoreData = effects.some(({ severity }) => severity === 'error')

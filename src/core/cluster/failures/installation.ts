@@ -11,7 +11,12 @@ import {
   readUnreachableTolerationSeconds,
 } from '../topology/scheduling/placement.ts'
 import { deriveTopology } from '../topology/topology.ts'
-import { findControlPlaneWorkload, getDnsLocation, type Workload } from '../topology/workloads.ts'
+import {
+  findControlPlaneWorkload,
+  getDnsLocation,
+  type Workload,
+  listObjectsOfManifests,
+} from '../topology/workloads.ts'
 import { type Config, defaultKubeVersion } from '../../config.ts'
 import { electsLeader, recoverySecondsRanges } from '../../chart/facts/failure-times.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
@@ -26,6 +31,8 @@ import { sumPodRequests } from '../footprint/footprint.ts'
 import type { Outage } from './outage.ts'
 import { hasAutomaticNodeProvisioning, restsOnGuessedTaints } from '../host/host-cluster.ts'
 import { selectsUnreadLabels } from '../needs/node-fit.ts'
+import { addDefaultResources } from '../topology/resources/pod-resources.ts'
+import { resolveNamespaceLimits } from '../topology/resources/namespace-limits.ts'
 
 // Builds the model on which failures are simulated: the nodes of the host cluster, and the workloads of the
 // virtual cluster (control plane, etcd, CoreDNS) with their scheduling rules, volumes and disruption budgets.
@@ -101,8 +108,11 @@ export function buildInstallationModel(
   const { store } = deriveTopology(effectiveValues, minor)
   const dnsLocation = getDnsLocation(effectiveValues)
   const components = findClusterComponentsInView(minor, { effectiveValues, manifests })
-  const { controlPlane, etcd } = components
-  const coredns = dnsLocation === 'pods' ? components.coredns : null
+  const { limitRanges } = resolveNamespaceLimits(listObjectsOfManifests(manifests), config.host)
+  const controlPlane = addDefaultResources(components.controlPlane, limitRanges)
+  const etcd = components.etcd && addDefaultResources(components.etcd, limitRanges)
+  const coredns =
+    dnsLocation === 'pods' && components.coredns ? addDefaultResources(components.coredns, limitRanges) : null
   const presentWorkloads = [controlPlane, etcd, coredns].filter((workload) => workload !== null)
 
   // `cluster` is what the user has stated about the host cluster, and `host` is what was read from kubectl.

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { type HostFacts, parseKubectlOutput, mergeHostFacts } from './index.ts'
+import { hostColumns } from './columns.ts'
 
 /**
  * What kubectl and Helm printed, as people copy it, with the facts in it. Facts that were not read are
@@ -209,4 +210,19 @@ test('a table ends where the output of kubectl describe begins', () => {
   const table = 'NAME   STATUS   ROLES    AGE   VERSION\nn1     Ready    <none>   1d    v1.34.3\n'
   const description = 'Name:               n1\nRoles:              <none>\nAllocatable:\n  cpu:     940m\n'
   expect(parseKubectlOutput(table + description)).toMatchObject({ facts: { nodes: [{ name: 'n1' }] } })
+})
+
+test('reads the scopes of a quota from both optional columns', () => {
+  const cells: Record<string, string> = {
+    KIND: 'ResourceQuota',
+    NAMESPACE: 'shop',
+    NAME: 'jobs',
+    QUOTA: 'map[pods:1]',
+    SCOPES: 'Terminating',
+    SELECTOR: 'PriorityClass',
+  }
+  const headers = Object.keys(hostColumns)
+  const rows = [headers, headers.map((header) => cells[header] ?? '<none>')]
+  const text = rows.map((row) => row.map((cell) => cell.padEnd(16)).join('')).join('\n')
+  expect(factsIn(text).quotas).toMatchObject([{ scopes: ['Terminating', 'PriorityClass'] }])
 })

@@ -66,6 +66,9 @@ const pickStringLabels = (map: JsonObject): Labels =>
     Object.entries(map).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
   )
 
+export const listObjectsOfManifests = (manifests: readonly Manifest[]): readonly JsonObject[] =>
+  manifests.map(({ object }) => object).filter((object) => object !== null)
+
 function findRenderedWorkload(manifests: readonly Manifest[], chartFileName: string): Workload | null {
   const object = findRenderedObject(manifests, chartFileName)
   return object && readAsWorkload(object)

@@ -26,3 +26,6 @@ export {
 export { isGitOps, getInstallerOperations, installerSupportById } from './tools.ts'
 export { buildDownloadValues } from './shared/download-values.ts'
 export { convertToPowershell } from '../../text/shell/script.ts'
+
+export { buildTrialScripts, type TrialScripts } from './shared/trial.ts'
+export { describeTrialLimits } from '../../cluster/topology/trial/names.ts'

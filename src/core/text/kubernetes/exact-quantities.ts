@@ -97,3 +97,19 @@ export function isValidResourceDivisor(divisorBillionths: bigint, resourceName: 
     : ['', 'k', 'M', 'G', 'T', 'P', 'E', ...binarySuffixes]
   return suffixes.some((suffix) => parseQuantityToBillionths(`1${suffix}`) === divisorBillionths)
 }
+
+/** Writes an amount of a resource or quota key without rounding it: `500m`, `2` or `1536Mi`. */
+export function formatExactQuantity(resource: string, billionths: bigint): string {
+  if (billionths % billionthsPerUnit !== 0n) return `${convertToThousandths(billionths)}m`
+  const units = billionths / billionthsPerUnit
+  if (units === 0n || !/(memory|storage)$/.test(resource)) return String(units)
+  const factors = [
+    ['Gi', 2n ** 30n],
+    ['Mi', 2n ** 20n],
+    ['G', 10n ** 9n],
+    ['M', 10n ** 6n],
+    ['Ki', 1024n],
+  ] as const
+  const [suffix, factor] = factors.find(([, size]) => units % size === 0n) ?? ['', 1n]
+  return `${units / factor}${suffix}`
+}

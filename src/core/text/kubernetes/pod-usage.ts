@@ -9,7 +9,7 @@ export interface ContainerResources {
   readonly resources?: { readonly requests?: BillionthsByResource; readonly limits?: BillionthsByResource }
 }
 
-interface PodResources {
+export interface PodResources {
   readonly containers?: readonly ContainerResources[]
   readonly initContainers?: readonly ContainerResources[]
 }
@@ -20,6 +20,7 @@ export interface LimitRangeAmounts {
   readonly max?: BillionthsByResource
   readonly default?: BillionthsByResource
   readonly defaultRequest?: BillionthsByResource
+  readonly maxLimitRequestRatio?: BillionthsByResource
 }
 
 interface LimitRangeDefaults {

@@ -112,18 +112,23 @@ const posixOnlySyntaxPattern = /[|<>(){}&;`\\]|\$(?![a-z])/
 const portableLinePattern =
   /^\s*(?:$|#|(?:argocd|aws|az|cd|clusterctl|crane|docker|eksctl|flux|gcloud|git|helm|kind|kubectl|minikube|oc|scp|sops|terraform|tofu|vcluster|vcluster-wizard|winget) )/
 
+/** Matches `kubectl … || kubectl …` with plain words. Windows PowerShell 5 has no `||`. */
+const fallbackLinePattern = /^(?<first>kubectl [\w -]+) \|\| (?<second>kubectl [\w -]+)$/gm
+
 /** Returns the same commands for PowerShell, or null if it cannot run them. */
 export function convertToPowershell(posixCommands: string): string | null {
   const textOutsideQuotes = posixCommands.replaceAll(quotedWordOrContinuationPattern, '')
-  if (posixOnlySyntaxPattern.test(textOutsideQuotes)) return null
+  if (posixOnlySyntaxPattern.test(textOutsideQuotes.replaceAll(fallbackLinePattern, ''))) return null
   if (!textOutsideQuotes.split('\n').every((line) => portableLinePattern.test(line))) return null
   // Windows PowerShell 5 loses double quotes in arguments of programs (`about_Parsing`, "Passing arguments
   // that contain quote characters").
   const partsToConvert = posixCommands.match(quotedWordOrContinuationPattern) ?? []
   if (partsToConvert.some((part) => part.includes('"'))) return null
-  return posixCommands.replaceAll(quotedWordOrContinuationPattern, (part) =>
-    part === posixContinuation ? powershellContinuation : convertQuotedWord(part),
-  )
+  return posixCommands
+    .replaceAll(fallbackLinePattern, '$<first>; if ($$LASTEXITCODE) { $<second> }')
+    .replaceAll(quotedWordOrContinuationPattern, (part) =>
+      part === posixContinuation ? powershellContinuation : convertQuotedWord(part),
+    )
 }
 
 /** A POSIX shell writes a single quote within single quotes like this. */

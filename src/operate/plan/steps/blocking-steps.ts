@@ -6,6 +6,8 @@ import { describeRejectedOldValues } from '../../../core/cluster/changes/rejecte
 import { runbookBlock } from '../../runbook/write.ts'
 import type { PlanStep } from '../input.ts'
 import { isBeyondOurEngine } from '../../../core/text/go/helm-error.ts'
+import { listObjectsOfManifests } from '../../../core/cluster/topology/workloads.ts'
+import { resolveNamespaceLimits } from '../../../core/cluster/topology/resources/namespace-limits.ts'
 
 // The steps that an upgrade plan shows instead of commands when the change cannot be made. An effect is a
 // consequence that the change would have for the running virtual cluster, such as a loss of data.
@@ -77,6 +79,27 @@ export function buildImpossibleUpgradeSteps(
         ),
         ...runbookBlock.list(reasons),
       ],
+    },
+  ]
+}
+
+export const buildHostLimitsStep = (effects: readonly ChangeEffect[]): PlanStep => ({
+  id: 'fit-host-limits',
+  title: t`Fit the change to the limits of the namespace`,
+  blocks: [
+    ...runbookBlock.list([...new Set(effects.flatMap(({ detail }) => detail ?? []))]),
+    runbookBlock.text(t`Change the values first, or have the limits raised and read the host cluster again.`),
+  ],
+})
+
+export function buildUncheckedLimitsSteps({ manifests, host }: RenderedRelease): readonly PlanStep[] {
+  const { uncheckedNotes } = resolveNamespaceLimits(listObjectsOfManifests(manifests), host)
+  if (uncheckedNotes.length === 0) return []
+  return [
+    {
+      id: 'check-limits',
+      title: t`Check the limits of the namespace`,
+      blocks: runbookBlock.list(uncheckedNotes),
     },
   ]
 }

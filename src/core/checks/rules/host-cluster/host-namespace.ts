@@ -1,15 +1,28 @@
 import { t } from '../../../../i18n/index.ts'
-import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { HostFacts } from '../../../cluster/host/host-facts.ts'
 import { buildRestrictedLevelFix, findWorkloadsRejectedByLevel } from './rejected-workloads.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { formatQuotaAmount, computeQuotaOverhead } from '../isolation/quota-overhead.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import {
+  type NamespaceQuota,
+  getUsageDefaults,
+} from '../../../cluster/topology/resources/namespace-limits.ts'
+import type { Path } from '../../../text/json.ts'
+import { convertBillionthsToNumber } from '../../../text/kubernetes/exact-quantities.ts'
+import {
+  countRenderedObjects,
+  listQuotaConsumers,
+  normaliseQuotaKey,
+  sumConsumerUsage,
+} from '../../../cluster/topology/resources/quota-usage.ts'
+import { findQuotaOutageScope } from '../isolation/quota-outage.ts'
+import { findQuotaSetting } from '../../../cluster/topology/resources/host-rejections.ts'
+import { formatPath } from '../../../text/values/tree.ts'
+import { getNamespaceLimits, listObjectsRenderedWithoutPlaceholders } from '../manifests/rendered-objects.ts'
 
 // These rules check whether the namespace of the release would reject its pods, because of a Pod Security
 // level or a quota. They need host facts, which are read from the output of kubectl.
-
-type HostQuota = NonNullable<HostFacts['quotas']>[number]
 
 /**
  * Matches the quota keys for ConfigMaps and ServiceAccounts, such as `count/configmaps`. Kubernetes
@@ -48,9 +61,8 @@ export const hostNamespaceRules: readonly Rule[] = [
     check(context) {
       // The used amounts of a quota already include a virtual cluster that runs.
       if (isReleaseRunning(context)) return []
-      const quotas = context.host?.quotas ?? []
-      return quotas
-        .filter((quota) => quota.namespace === context.release.namespace)
+      return getNamespaceLimits(context)
+        .quotas.filter(({ isFromHost }) => isFromHost)
         .flatMap((quota) => checkRoomInQuota(context, quota))
     },
     // With the defaults of chart 0.38, the pods of the virtual cluster request 320Mi of memory.
@@ -94,7 +106,7 @@ function checkPodSecurityLevel(context: RuleContext): readonly RawFinding[] {
   })
 }
 
-function isReleaseRunning({ release, host }: RuleContext): boolean {
+export function isReleaseRunning({ release, host }: RuleContext): boolean {
   if (release.isUpgrade) return true
   const runningClusters = host?.virtualClusters ?? []
   return runningClusters.some(
@@ -103,19 +115,39 @@ function isReleaseRunning({ release, host }: RuleContext): boolean {
 }
 
 /** Reports each key of a quota that has less left than the installation would add. */
-function checkRoomInQuota(context: RuleContext, quota: HostQuota): readonly RawFinding[] {
+function checkRoomInQuota(context: RuleContext, quota: NamespaceQuota): readonly RawFinding[] {
   const findings: RawFinding[] = []
-  for (const key of Object.keys(quota.hard)) {
-    const allowedAmount = quantityToNumber(quota.hard[key])
-    if (allowedAmount === null) continue
-    const remainingAmount = allowedAmount - (quantityToNumber(quota.used[key]) ?? 0)
+  for (const [key, left] of Object.entries(quota.left)) {
+    const remainingAmount = Math.max(0, convertBillionthsToNumber(left))
     const additionalAmount = computeAdditionalAmount(context, key)
     if (additionalAmount <= remainingAmount) continue
-    const remainingText = formatQuotaAmount(key, Math.max(0, remainingAmount))
+    const remainingText = formatQuotaAmount(key, remainingAmount)
     const message = t`The quota ${quota.name} has ${remainingText} of ${key} left, but the virtual cluster needs ${formatQuotaAmount(key, additionalAmount)}.`
-    findings.push(reportAtNamespaceField(message))
+    const path = findLargestShare(context, normaliseQuotaKey(key))
+    findings.push({
+      ...reportAtNamespaceField(
+        path ? `${message} ${t`Change ${formatPath(path)}, or ask for a larger quota.`}` : message,
+      ),
+      stops: findQuotaOutageScope(context, key, remainingAmount),
+    })
   }
   return findings
+}
+
+/** Returns the setting that takes most of a key, or null if the key counts objects without a setting. */
+function findLargestShare(context: RuleContext, key: string): Path | null {
+  const { values, release } = context
+  if (key.startsWith('services.')) return findQuotaSetting(values, 'control-plane', key)
+  const defaults = getUsageDefaults(getNamespaceLimits(context))
+  const [largest] = listQuotaConsumers(
+    listObjectsRenderedWithoutPlaceholders(context),
+    values,
+    release.namespace,
+  )
+    .filter(({ replicas }) => replicas > 1 || !key.startsWith('count/'))
+    .map((consumer) => ({ part: consumer.part, amount: sumConsumerUsage([consumer], defaults)[key] ?? 0n }))
+    .toSorted((a, b) => Number(b.amount - a.amount))
+  return largest?.amount ? findQuotaSetting(values, largest.part, key) : null
 }
 
 /**
@@ -126,6 +158,13 @@ function checkRoomInQuota(context: RuleContext, quota: HostQuota): readonly RawF
  * already counts these two objects. They are therefore subtracted.
  */
 function computeAdditionalAmount(context: RuleContext, key: string): number {
+  if (key.startsWith('services.')) {
+    const counts = countRenderedObjects(
+      listObjectsRenderedWithoutPlaceholders(context),
+      context.release.namespace,
+    )
+    return convertBillionthsToNumber(counts[key] ?? 0n)
+  }
   const overhead = computeQuotaOverhead(context, key) ?? 0
   const alreadyCountedAmount = automaticObjectKeyPattern.test(key) ? 1 : 0
   return overhead - alreadyCountedAmount

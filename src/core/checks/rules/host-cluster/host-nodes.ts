@@ -11,6 +11,8 @@ import { getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { addDefaultResources } from '../../../cluster/topology/resources/pod-resources.ts'
+import { getNamespaceLimits } from '../manifests/rendered-objects.ts'
 
 // This file finds out which nodes of the host cluster can run a workload (the control plane, etcd or
 // CoreDNS), and has the rule that reports when none can. The nodes are read from the output of kubectl.
@@ -108,7 +110,7 @@ export function computeHostNodeFit(context: RuleContext, workload: WorkloadWithP
   const contradictsStatedCount =
     statedNodeCount !== null && statedNodeCount !== summariseHostCluster(host).nodes
   if (contradictsStatedCount || !runsOnHost(context, workload)) return null
-  return findFittingNodes(host, workload)
+  return findFittingNodes(host, addDefaultResources(workload, getNamespaceLimits(context).limitRanges))
 }
 
 /** Lists the zones of the nodes that can run a workload. Returns null if the zones are not known. */

@@ -12,6 +12,8 @@ import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import type { RuleContext, RawFinding } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName, toShortText } from '../../engine/wording.ts'
+import { getNamespaceLimits } from '../manifests/rendered-objects.ts'
+import { mergeLimitRangeDefaults } from '../../../text/kubernetes/limit-range.ts'
 
 // The chart's LimitRange and ResourceQuota are meant for tenants, but also apply to the containers of the
 // virtual cluster itself. These functions report containers that they would starve or reject. The rules that
@@ -79,6 +81,8 @@ function checkRequestFitsDefaultLimit(
   const hasOwnLimit = limit.rawValue !== undefined
   if (hasOwnLimit || request.amount === null || defaultAmount === null) return []
   if (request.amount <= defaultAmount) return []
+  if (mergeLimitRangeDefaults(getNamespaceLimits(context).limitRanges).conflictingResources.has(resource))
+    return []
 
   const requestText = toShortText(request.rawValue)
   return [
@@ -134,9 +138,13 @@ function checkDefaultLimitSuffices(
 /** Reports the containers that lack a request or limit which the quota requires. */
 export function reportAmountsRequiredByQuota(context: RuleContext): readonly RawFinding[] {
   const quota = read.object(context.values, quotaPath)
-  const requirements = quotaRequirements.filter(({ quotaKeys }) =>
-    quotaKeys.some((key) => quota[key] !== undefined && quota[key] !== null),
-  )
+  const { defaults } = mergeLimitRangeDefaults(getNamespaceLimits(context).limitRanges)
+  const requirements = quotaRequirements
+    .filter(({ quotaKeys }) => quotaKeys.some((key) => quota[key] !== undefined && quota[key] !== null))
+    .filter(
+      ({ kind, resource }) =>
+        defaults[kind === 'limits' ? 'default' : 'defaultRequest']?.[resource] === undefined,
+    )
   return listContainersWithResources(context).flatMap((container) =>
     reportUnmetQuotaRequirements(context, container, requirements),
   )

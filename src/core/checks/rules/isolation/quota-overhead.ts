@@ -9,8 +9,9 @@ import { bytesPerMebibyte, quantityToNumber } from '../../../text/formats/quanti
 import type { JsonObject } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { installerTraitsById } from '../../../tool-names.ts'
-import { listObjectsRenderedWithoutPlaceholders } from '../manifests/rendered-objects.ts'
+import { listObjectsRenderedWithoutPlaceholders, getNamespaceLimits } from '../manifests/rendered-objects.ts'
 import type { RuleContext } from '../../engine/rule.ts'
+import { getUsageDefaults } from '../../../cluster/topology/resources/namespace-limits.ts'
 
 // A ResourceQuota also counts the virtual cluster itself: the pods, Secrets and other objects of the control
 // plane, etcd and CoreDNS. This file computes that overhead, and how many pods of tenants fit into the rest
@@ -39,7 +40,12 @@ export function computeQuotaOverhead(context: RuleContext, quotaKey: string): nu
   // The chart renders no pods, and usually no volume claims. What they use follows from the templates and
   // replicas of the workloads.
   if (isPodOrClaimKey(key)) {
-    const overheadByKey = computeQuotaUsage(objects, context.values, context.release.namespace)
+    const overheadByKey = computeQuotaUsage(
+      objects,
+      context.values,
+      context.release.namespace,
+      getUsageDefaults(getNamespaceLimits(context)),
+    )
     return overheadByKey.get(key) ?? 0
   }
   // Other objects, as in `count/secrets`, are simply counted.

@@ -9,6 +9,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { toShortText } from '../../engine/wording.ts'
 import { computeQuotaOverhead, countFittingTenantPods, formatQuotaAmount } from './quota-overhead.ts'
+import { findQuotaOutageScope } from './quota-outage.ts'
 
 // The chart's ResourceQuota also counts the virtual cluster itself: the pods, Secrets and other objects of
 // the control plane. These rules report a quota that is too small for this overhead, or that leaves nothing
@@ -123,7 +124,7 @@ function checkOverheadFits(context: RuleContext, key: string, quantity: Json): r
   const overhead = computeQuotaOverhead(context, key)
   if (overhead === null || overhead <= allowedAmount) return []
   const message = t`The quota allows ${toShortText(quantity)} of ${key}; the virtual cluster itself needs ${formatQuotaAmount(key, overhead)}.`
-  return [{ paths: [[...quotaPath, key]], message }]
+  return [{ paths: [[...quotaPath, key]], message, stops: findQuotaOutageScope(context, key, allowedAmount) }]
 }
 
 function checkTenantPodFits(context: RuleContext, key: string, quantity: Json): readonly RawFinding[] {

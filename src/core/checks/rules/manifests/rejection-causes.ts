@@ -4,7 +4,7 @@ import { newestKnownKubeMinor, type ApiServerRejection, validateObjects } from '
 import { groupItems } from '../../../text/values/group-by.ts'
 import { findPlaceholderPaths } from '../../../text/values/placeholders.ts'
 import { getAtPath, splitDottedPath, unsetAtPath } from '../../../text/values/tree.ts'
-import { listObjectsRenderedWithoutPlaceholders } from './rendered-objects.ts'
+import { listObjectsRenderedWithoutPlaceholders, getNamespaceLimits } from './rendered-objects.ts'
 import type { RuleContext } from '../../engine/rule.ts'
 import {
   formatRejectionId,
@@ -112,7 +112,8 @@ function renderWithoutSetting(context: RuleContext, settingPath: Path): TrialOut
 
 function findRejections(context: RuleContext, objects: readonly JsonObject[]): readonly ApiServerRejection[] {
   const kubeMinor = parseMinorNumber(context.cluster.kubeVersion) ?? newestKnownKubeMinor
-  return validateObjects(objects, kubeMinor).filter(
+  const hostLimitRanges = getNamespaceLimits(context).limitRanges.filter(({ isFromHost }) => isFromHost)
+  return validateObjects(objects, kubeMinor, hostLimitRanges).filter(
     (rejection) => !isAboutPlaceholder(rejection) && !isAboutExternalAccount(rejection, context.overrides),
   )
 }

@@ -1,5 +1,7 @@
 import type { JsonObject } from '../../../text/json.ts'
 import type { RuleContext } from '../../engine/rule.ts'
+import { memoizePerObject } from '../../../text/memoize-per-object.ts'
+import { resolveNamespaceLimits } from '../../../cluster/topology/resources/namespace-limits.ts'
 
 /**
  * Returns the Kubernetes objects that the chart creates, or an empty list if it does not render. Placeholders
@@ -15,3 +17,7 @@ export function listObjectsRenderedWithoutPlaceholders(context: RuleContext): re
   // `renderedChart` is missing or was rendered with the placeholders, so render `overrides`, which has none.
   return renderObjectsForOverrides(context.overrides)
 }
+
+export const getNamespaceLimits = memoizePerObject((context: RuleContext) =>
+  resolveNamespaceLimits(listObjectsRenderedWithoutPlaceholders(context), context.host),
+)

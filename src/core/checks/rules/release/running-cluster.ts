@@ -179,6 +179,27 @@ const effectRules: readonly EffectRule[] = [
     ],
   },
   {
+    id: 'namespace-rejects-change',
+    effects: ['host-rejects-pods', 'host-rejects-addition'],
+    title: 'The limits of the namespace block this change',
+    why: 'A LimitRange or quota applies whenever a pod or volume is created, also if the pod only replaces a running one.',
+    docs: ['https://kubernetes.io/docs/concepts/policy/limit-range/'],
+    badExamples: [
+      {
+        ...upgradeExample({ after: { 'controlPlane.statefulSet.resources.limits.memory': '8Gi' } }),
+        host: {
+          limitRanges: [
+            {
+              namespace: 'vcluster-my-vcluster',
+              name: 'team',
+              limits: [{ type: 'Container', max: { memory: '4Gi' } }],
+            },
+          ],
+        },
+      },
+    ],
+  },
+  {
     id: 'address-lost',
     effects: ['address-lost'],
     title: 'The API would lose its external address',

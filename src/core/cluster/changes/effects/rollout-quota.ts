@@ -42,7 +42,7 @@ export function listRolloutQuotaEffects(
 }
 
 /** Whether a new pod of the control plane starts while an old one still runs. */
-function willPodsOverlap(oldControlPlane: Workload, newControlPlane: Workload): boolean {
+export function willPodsOverlap(oldControlPlane: Workload, newControlPlane: Workload): boolean {
   if (oldControlPlane.kind !== 'Deployment' || !hasPodTemplateChanged(oldControlPlane, newControlPlane))
     return false
   if (oldControlPlane.replicas === 0 || newControlPlane.replicas === 0) return false

@@ -59,7 +59,7 @@ export interface MirroredImage {
   readonly to: string
 }
 
-interface RenderedInstallation {
+export interface RenderedInstallation {
   readonly values: JsonObject
   readonly catalog: Catalog
   readonly cluster: StatedClusterFacts
@@ -117,7 +117,7 @@ function listImagesAddedAtRunTime(installation: RenderedInstallation): readonly 
   return images
 }
 
-function chooseCoreDnsImage({ values, catalog, cluster }: RenderedInstallation): string {
+export function chooseCoreDnsImage({ values, catalog, cluster }: RenderedInstallation): string {
   const customImage = read.string(values, [...valuePaths.coredns, 'deployment', 'image'])
   if (customImage) return customImage
   // A chart version that cannot be parsed counts as the newest one.

@@ -1,25 +1,66 @@
-import type { Json, Path } from '../../../text/json.ts'
+import type { Json, Path, JsonObject } from '../../../text/json.ts'
 import {
   type BillionthsByResource,
   parseQuantityToBillionths,
+  formatExactQuantity,
 } from '../../../text/kubernetes/exact-quantities.ts'
 import {
   type AdmittedPod,
   applyLimitRangeDefaults,
   type ContainerResources,
   type LimitRangeAmounts,
+  type PodResources,
 } from '../../../text/kubernetes/pod-usage.ts'
 import { read } from '../../../text/values/tree.ts'
 import { containerResourceNames } from './resources.ts'
 import type { Workload } from '../workloads.ts'
+import { type NamedLimitRange, mergeLimitRangeDefaults } from '../../../text/kubernetes/limit-range.ts'
 
 /** Reads the requests and limits of a rendered pod, with the defaults that the API server adds. */
 export function readPodResources(
-  { containers, initContainers }: Pick<Workload, 'containers' | 'initContainers'>,
+  workload: PodContainers,
   limitRanges: readonly LimitRangeAmounts[] = [],
 ): AdmittedPod {
-  const pod = { containers: containers.map(readContainer), initContainers: initContainers.map(readContainer) }
-  return applyLimitRangeDefaults(pod, limitRanges)
+  return applyLimitRangeDefaults(readWrittenResources(workload), limitRanges)
+}
+
+type PodContainers = Pick<Workload, 'containers' | 'initContainers'>
+
+export function readWrittenResources({ containers, initContainers }: PodContainers): PodResources {
+  return { containers: containers.map(readContainer), initContainers: initContainers.map(readContainer) }
+}
+
+/** Writes the defaults of the LimitRanges into the containers, as the API server does. */
+export function addDefaultResources<Pod extends PodContainers>(
+  pod: Pod,
+  limitRanges: readonly NamedLimitRange[],
+): Pod {
+  if (limitRanges.length === 0) return pod
+  const { defaults } = mergeLimitRangeDefaults(limitRanges)
+  const addDefaults = (container: JsonObject): JsonObject => {
+    const resources = read.object(container, ['resources'])
+    const limits = read.object(resources, ['limits'])
+    const requests = {
+      ...formatAmounts(defaults.defaultRequest),
+      ...limits,
+      ...read.object(resources, ['requests']),
+    }
+    return {
+      ...container,
+      resources: { ...resources, limits: { ...formatAmounts(defaults.default), ...limits }, requests },
+    }
+  }
+  return {
+    ...pod,
+    containers: pod.containers.map(addDefaults),
+    initContainers: pod.initContainers.map(addDefaults),
+  }
+}
+
+function formatAmounts(amounts: BillionthsByResource = {}): JsonObject {
+  return Object.fromEntries(
+    Object.entries(amounts).map(([resource, amount]) => [resource, formatExactQuantity(resource, amount)]),
+  )
 }
 
 function readContainer(container: Json): ContainerResources {

@@ -10,11 +10,13 @@ import {
   multiplyResourceUsage,
   sumResourceUsages,
 } from '../../../text/kubernetes/pod-usage.ts'
-import { read } from '../../../text/values/tree.ts'
+import { read, getAtPath } from '../../../text/values/tree.ts'
 import { isPolicyRendered, policyEnabledPaths, containerResourceNames } from './resources.ts'
 import { findCorednsSyncedToHost, readAsWorkload, type Workload } from '../workloads.ts'
 import { listBackupVolumeClaims } from '../host-manifests.ts'
 import { readExactAmounts, readPodResources } from './pod-resources.ts'
+import { type ReleasePart, identifyReleasePart } from './part-settings.ts'
+import { countObjectsForQuota } from '../../../text/kubernetes/object-usage.ts'
 
 // The pods and volume claims of the virtual cluster itself count against the ResourceQuota of its namespace.
 // This file computes how much of the quota they use.
@@ -49,23 +51,93 @@ export function computeQuotaUsage(
   renderedObjects: readonly JsonObject[],
   values: JsonObject,
   namespace: string,
+  defaults: UsageDefaults = { limitRanges: readChartLimitRanges(values), className: '' },
 ): ReadonlyMap<string, number> {
+  const totals = sumConsumerUsage(listQuotaConsumers(renderedObjects, values, namespace), defaults)
+  return new Map(Object.entries(totals).map(([key, amount]) => [key, convertBillionthsToNumber(amount)]))
+}
+
+/** What the API server adds to containers without amounts, and to claims without a class. */
+export interface UsageDefaults {
+  readonly limitRanges: readonly LimitRangeAmounts[]
+  readonly className: string
+}
+
+/** A workload with its claim templates, or a single claim. */
+export interface QuotaConsumer {
+  readonly part: ReleasePart
+  readonly name: string
+  readonly workload: Workload | null
+  readonly claims: readonly JsonObject[]
+  readonly replicas: number
+}
+
+export function listQuotaConsumers(
+  renderedObjects: readonly JsonObject[],
+  values: JsonObject,
+  namespace: string,
+): readonly QuotaConsumer[] {
   const objects = renderedObjects.filter((object) => isInReleaseNamespace(object, namespace))
   const workloads = objects.filter(({ kind }) => kindsWithPods.has(kind)).map(readAsWorkload)
   const coredns = findCorednsSyncedToHost(values)
   if (coredns) workloads.push(coredns)
-
-  const renderedClaims = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim')
   // The name of the backup claim does not matter here.
   const anyReleaseName = ''
-  const claims = [...renderedClaims, ...listBackupVolumeClaims(values, anyReleaseName)]
+  return [
+    ...workloads.map((workload) => ({
+      part: identifyReleasePart(workload),
+      name: workload.name,
+      workload,
+      claims: workload.claimTemplates,
+      // The API server rejects any other number of replicas.
+      replicas: Number.isInteger(workload.replicas) ? workload.replicas : 0,
+    })),
+    ...objects
+      .filter(({ kind }) => kind === 'PersistentVolumeClaim')
+      .map((claim) => toClaimConsumer('other', claim)),
+    ...listBackupVolumeClaims(values, anyReleaseName).map((claim) => toClaimConsumer('backup', claim)),
+  ]
+}
 
-  const limitRanges = readChartLimitRanges(values)
-  const totals = sumResourceUsages([
-    ...workloads.map((workload) => computeWorkloadUsage(workload, limitRanges)),
-    ...claims.map(computeClaimUsage),
-  ])
-  return new Map(Object.entries(totals).map(([key, amount]) => [key, convertBillionthsToNumber(amount)]))
+function toClaimConsumer(part: ReleasePart, claim: JsonObject): QuotaConsumer {
+  return {
+    part,
+    name: `claim/${read.scalarAsString(claim, ['metadata', 'name'])}`,
+    workload: null,
+    claims: [claim],
+    replicas: 1,
+  }
+}
+
+export function sumConsumerUsage(
+  consumers: readonly QuotaConsumer[],
+  { limitRanges, className }: UsageDefaults,
+): BillionthsByResource {
+  const usages = consumers.map(({ workload, claims, replicas }) => {
+    const claimUsages = claims.map((claim) => computeClaimUsage(claim, className))
+    const podUsage = workload ? computeSinglePodUsage(workload, limitRanges) : {}
+    return multiplyResourceUsage(sumResourceUsages([podUsage, ...claimUsages]), replicas)
+  })
+  return sumResourceUsages(usages)
+}
+
+/** Counts the rendered Services with their node ports, Secrets and ConfigMaps, under the long keys. */
+export function countRenderedObjects(
+  objects: readonly JsonObject[],
+  namespace: string,
+): BillionthsByResource {
+  const countedObjects = objects
+    .filter((object) => isInReleaseNamespace(object, namespace) && object['kind'] !== 'PersistentVolumeClaim')
+    .map((object) => ({
+      kind: read.string(object, ['kind']),
+      spec: { ...read.object(object, ['spec']), ports: read.objectList(object, ['spec', 'ports']) },
+    }))
+  return Object.fromEntries(
+    Object.entries(countObjectsForQuota(countedObjects)).map(([key, count]) => [
+      normaliseQuotaKey(key),
+      count,
+    ]),
+  )
 }
 
 /** Computes how much of a key such as `requests.cpu` a container uses that states no resources. */
@@ -87,24 +159,24 @@ export function normaliseQuotaKey(key: string): string {
   return key
 }
 
-function computeWorkloadUsage(
+function computeSinglePodUsage(
   workload: Workload,
   limitRanges: readonly LimitRangeAmounts[],
 ): BillionthsByResource {
   const podUsage = computePodUsage(readPodResources(workload, limitRanges))
-  const usagePerReplica = sumResourceUsages([
+  return sumResourceUsages([
     { 'count/pods': billionthsPerUnit },
-    ...workload.claimTemplates.map(computeClaimUsage),
+
     ...containerQuotaKeys.map((key) => ({ [key]: podUsage[key] ?? 0n })),
   ])
-  // The API server rejects any other number of replicas.
-  return multiplyResourceUsage(usagePerReplica, Number.isInteger(workload.replicas) ? workload.replicas : 0)
 }
 
 /** A quota can limit the claims of all storage classes, and those of one class. */
-function computeClaimUsage(claim: JsonObject): BillionthsByResource {
+function computeClaimUsage(claim: JsonObject, defaultClassName: string): BillionthsByResource {
   const { storage = 0n } = readExactAmounts(claim, ['spec', 'resources', 'requests'])
-  const classPrefix = `${read.string(claim, ['spec', 'storageClassName'])}.storageclass.storage.k8s.io/`
+  // An empty name asks for no class at all.
+  const className = getAtPath(claim, ['spec', 'storageClassName'])
+  const classPrefix = `${typeof className === 'string' ? className : defaultClassName}.storageclass.storage.k8s.io/`
   return {
     'requests.storage': storage,
     [`${classPrefix}requests.storage`]: storage,

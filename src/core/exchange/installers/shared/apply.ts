@@ -2,6 +2,7 @@ import type { Release } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import type { formatCommandText, ShellOption } from '../../../text/shell/command.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
+import { formatEnsureNamespaceCommand } from '../../../text/shell/ensure-namespace.ts'
 
 // The kubectl commands that install the rendered objects of the chart without Helm.
 
@@ -78,5 +79,5 @@ export function listCreateNamespaceCommands(
   { namespace, isUpgrade }: Release,
   formatCommand: CommandFormatter,
 ): string[] {
-  return isUpgrade ? [] : [formatCommand('kubectl create namespace', namespace)]
+  return isUpgrade ? [] : [formatEnsureNamespaceCommand(namespace, formatCommand)]
 }

@@ -98,13 +98,16 @@ function buildChecklistStep(
 /** Returns the check that nothing is installed in the namespace of the release yet. */
 function buildUnusedNamespaceCheck(requirements: HostRequirements): HostCheck {
   const { namespace } = requirements.config.release
-  // If the user creates the namespace before the installation, it may exist already, but must have no
-  // workloads.
-  const canNamespaceExist = mustCreateNamespaceFirst(requirements)
-  const command = canNamespaceExist
-    ? formatCommandText('kubectl get', 'statefulsets,deployments', ['--namespace', namespace])
-    : formatCommandText('kubectl get', 'namespace', namespace)
-  const kubectlMessage = canNamespaceExist ? 'No resources found' : 'not found'
+  // The trial or the step "Prepare" may have created the namespace, so only its contents count. A claim may
+  // contain the data of an earlier installation, unless the user has to provide one.
+  const mayHaveClaims =
+    mustCreateNamespaceFirst(requirements) ||
+    requirements.manualHostChecks.some(
+      ({ requiredObject }) => requiredObject.kind === 'PersistentVolumeClaim',
+    )
+  const kinds = mayHaveClaims ? 'statefulsets,deployments' : 'statefulsets,deployments,pvc'
+  const command = formatCommandText('kubectl get', kinds, ['--namespace', namespace])
+  const kubectlMessage = 'No resources found'
   const isFleet = requirements.mayOverwriteFleetMember === true
   return {
     id: 'free-name',

@@ -58,8 +58,8 @@ test('a new virtual cluster never replaces a release', async () => {
   expect(vcluster?.commands).toMatch(/^vcluster create dev .*--connect=false/)
   for (const tool of ['vcluster', 'argo-cd', 'flux', 'cluster-api', 'manifests', 'kustomize'] as const) {
     const [check] = await stepsOf(tool, available)
-    expect(check?.commands).toContain('kubectl get namespace team')
-    expect(check?.checklist?.at(-1)?.expectedOutput).toContain('“not found”')
+    expect(check?.commands).toContain('kubectl get statefulsets,deployments,pvc --namespace=team')
+    expect(check?.checklist?.at(-1)?.expectedOutput).toContain('“No resources found”')
   }
 })
 
@@ -207,7 +207,7 @@ test("the user's own Secret is checked after its namespace is created", async ()
   const [check, prepare] = await stepsOf('helm', withValues({ controlPlane: { statefulSet: { env } } }))
   expect(check?.commands).not.toContain('mine')
   expect(prepare?.commands).toBe(
-    'kubectl create namespace team\nkubectl describe secret/mine --namespace=team',
+    'kubectl get namespace team || kubectl create namespace team\nkubectl describe secret/mine --namespace=team',
   )
 })
 
@@ -234,7 +234,7 @@ test.each(['helm', 'argo-cd', 'flux', 'terraform', 'manifests', 'kustomize', 'cl
     const steps = await stepsOf(target, licensed)
     expect(steps[1]).toMatchObject({ id: 'licence', result: 'Needs a licence: The cert-manager integration' })
     expect(steps[1]?.commands).toMatch(
-      /^kubectl create namespace team\nkubectl create secret generic vcluster-platform-api-key /,
+      /^.* kubectl create namespace team\nkubectl create secret generic vcluster-platform-api-key /,
     )
     expect(steps.filter(({ commands }) => commands.includes('kubectl create namespace'))).toHaveLength(1)
   },

@@ -20,6 +20,7 @@ import { buildHostCheckInstallStep, mustCreateNamespaceFirst, buildPrepareSteps 
 import { type InstallStep, createInstallStep } from './install-step.ts'
 import { buildHostlessInstallSteps } from './hostless-install.ts'
 import type { DownloadFormat } from './target.ts'
+import { formatEnsureNamespaceCommand } from '../../../text/shell/ensure-namespace.ts'
 
 // Puts together the instructions for installing a virtual cluster from one download format, such as the files
 // for Helm or Flux, or plain manifests. The instructions are a list of steps, each with a title and commands.
@@ -122,7 +123,7 @@ function buildLicenceStep(
   const { namespace, isUpgrade } = request.config.release
   const commands = platformConnection.commands.map(({ text }) => text)
   if (!isUpgrade && chooseNamespaceCreator(request, platformConnection) === 'licenceStep') {
-    commands.unshift(formatCommandText('kubectl create namespace', namespace))
+    commands.unshift(formatEnsureNamespaceCommand(namespace))
   }
   // Other steps show their expected result. In the same spot, this step shows which features need the
   // licence.

@@ -26,7 +26,7 @@ const standardInputPath = '-'
 
 /**
  * Returns the release, marked as an upgrade if an earlier step has created its namespace. The commands for an
- * upgrade leave out `kubectl create namespace`, which would fail.
+ * upgrade leave out `kubectl create namespace`.
  */
 function treatExistingNamespaceAsUpgrade({ config, isNamespaceCreated = false }: InstallContext): Release {
   return { ...config.release, isUpgrade: config.release.isUpgrade || isNamespaceCreated }

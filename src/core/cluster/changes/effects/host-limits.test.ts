@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest'
+import { emptyHostFacts } from '../../../checks/engine/example-config.ts'
+import { defaultConfig } from '../../../config.ts'
+import { listChangeEffects } from '../effects.ts'
+import { nestedValues, renderedState } from '../rendered-release.fixture.ts'
+
+const names = { namespace: defaultConfig.release.namespace, name: 'team' }
+const cap = (type: string, max: Record<string, string>) => ({
+  limitRanges: [{ ...names, limits: [{ type, max }] }],
+})
+const quota = (key: string, used: string, hard: string) => ({
+  quotas: [{ ...names, hard: { [key]: hard }, used: { [key]: used } }],
+})
+
+const memory = (amount: string) => ({ 'controlPlane.statefulSet.resources.limits.memory': amount })
+const replicas = (count: number) => ({ 'controlPlane.statefulSet.highAvailability.replicas': count })
+const restart = { 'telemetry.enabled': false }
+const deployment = { 'controlPlane.backingStore.etcd.deploy.enabled': true }
+const ha = { ...deployment, ...replicas(3) }
+
+test.each([
+  [
+    'a restart above a newer maximum',
+    {},
+    restart,
+    cap('Container', { memory: '2Gi' }),
+    'api-down host-rejects-pods',
+  ],
+  ['no change above a newer maximum', {}, {}, cap('Container', { memory: '2Gi' }), ''],
+  ['a change to the maximum', {}, memory('2Gi'), cap('Container', { memory: '2Gi' }), 'api-away'],
+  [
+    'a rollout above the maximum',
+    ha,
+    memory('8Gi'),
+    cap('Container', { memory: '4Gi' }),
+    'host-rejects-pods',
+  ],
+  [
+    'a restart with a claim above the maximum',
+    {},
+    restart,
+    cap('PersistentVolumeClaim', { storage: '1Gi' }),
+    'api-away',
+  ],
+  [
+    'growth beyond the quota',
+    {},
+    memory('6Gi'),
+    quota('limits.memory', '4Gi', '5Gi'),
+    'api-down host-rejects-pods',
+  ],
+  ['growth that fills the quota', {}, memory('5Gi'), quota('limits.memory', '4Gi', '5Gi'), 'api-away'],
+  [
+    'a restart in an exceeded quota',
+    {},
+    restart,
+    quota('limits.memory', '4Gi', '3Gi'),
+    'api-down host-rejects-pods',
+  ],
+  ['the extra pod of a rollout', deployment, restart, quota('pods', '3', '3'), 'host-rejects-pods'],
+  ['a rollout that stops a pod first', ha, restart, quota('pods', '5', '5'), 'rolling'],
+  ['more replicas', ha, replicas(5), quota('pods', '5', '5'), 'host-rejects-addition rolling'],
+])('%s', async (_, running, change, limits, expected) => {
+  const from = await renderedState('0.36', nestedValues(running))
+  const to = await renderedState('0.36', nestedValues({ ...running, ...change }))
+  const host = { ...emptyHostFacts, limitRanges: [], quotas: [], ...limits }
+  const effects = listChangeEffects(from, { ...to, host }).map(({ name }) => name)
+  expect(
+    effects
+      .filter((name) => /^(host-|api-|rolling)/.test(name))
+      .toSorted()
+      .join(' '),
+  ).toBe(expected)
+})
