@@ -91,9 +91,14 @@ function listDrafts(installation: RenderedInstallation, objects: readonly JsonOb
   const draftWorkload = (workload: Workload, source: string): readonly Draft[] => {
     const ranges = isInReleaseNamespace(workload.object, namespace) ? limitRanges : []
     const ownNamespace = read.string(workload.object, ['metadata', 'namespace'])
+    // A StatefulSet uses the last of several templates with the same name.
+    const templatesByName = new Map(
+      workload.claimTemplates.map((claim) => [getAtPath(claim, ['metadata', 'name']), claim]),
+    )
+    const claimTemplates = [...templatesByName.values()]
     return [
-      buildPod(addDefaultResources(workload, ranges), objects),
-      ...workload.claimTemplates.map(buildClaim),
+      buildPod(addDefaultResources({ ...workload, claimTemplates }, ranges), objects),
+      ...claimTemplates.map(buildClaim),
     ].map((object) => ({
       part: identifyReleasePart(workload),
       source,
