@@ -15,6 +15,9 @@ import { Prose } from '../../ui/Prose.tsx'
 // failure. The frame has a fixed height, a headline above and one line below. A problem of the values file
 // replaces the headline.
 
+/** The characters that fit beside a headline in the narrowest pane. */
+const maxShortAssumptionLength = 28
+
 interface DiagramFrameProps {
   readonly headline: DiagramHeadline
   /** What the headline assumes about the host cluster. */
@@ -58,7 +61,9 @@ export function DiagramFrame(props: DiagramFrameProps): React.JSX.Element {
           // Screen readers announce the result of clicking a node, but not each change that typing causes.
           <Headline headline={headline} shouldAnnounce={isSimulatingFailure} />
         )}
-        {assumption && !fileProblem && <small>{assumption}</small>}
+        {assumption && !fileProblem && (
+          <small data-long={assumption.length > maxShortAssumptionLength}>{assumption}</small>
+        )}
         {headlineButton}
       </div>
       <div className={joinClassNames(styles['drawing'], isStale && styles['stale'])} inert={isStale}>
