@@ -158,7 +158,8 @@ export interface Rendered {
 /** Renders the Kubernetes objects that Helm would create. */
 export declare function render(
   values: Values,
-  options?: Release & WithSingleValues & { readonly upgrade?: boolean; readonly explain?: boolean },
+  options?: Release &
+    WithSingleValues & { readonly upgrade?: boolean; readonly explain?: boolean; readonly trial?: boolean },
 ): Promise<Rendered | Rejected>
 
 export interface Finding {
@@ -482,6 +483,8 @@ export type Diagnosis =
           readonly from: string | null
         } | null
         readonly setting: DiagnosedSetting | null
+        /** The text is the complete answer to `render --trial`, without a rejection. */
+        readonly isTrialPassed?: true
       })
   | {
       readonly kind: 'harmless'

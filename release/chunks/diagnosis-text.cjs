@@ -3,7 +3,9 @@ ${b(e.proofSentences)}${y(`These lines are harmless:`,v(e.harmlessSymptoms,t))}`
 ${_(i,n)}`,p?``:s(d),...d.notes.map(e=>`${t.o(e)}
 `),g(e.state),function(e,n){let r=function(e,t){let{setting:n,rule:r,isAssumed:i,condition:a}=e;return n?y(i&&!a?`Setting of a virtual cluster:`:`Setting:`,l({setting:n,ruleId:r},t)):``}(e,n),i=c(e.check);if(!e.condition)return r+i;let a=`
 ${t.o(e.condition.text)}
-`;return e.condition.includesCheck?a+r+i:i+a+r}(d,n),u(d),(r=d.steps,y(r.some(e=>e.changes)?`Steps, only if that confirms the cause:`:`Steps:`,r.map(f).join(``))),o(e,n)].join(``)}(n,e)):t.a(function(e,n){let{setting:s,reason:c}=e,d=e.recognizedMessage,f=d?.answers.at(0);return[e.isResolved?``:`The cause is not known yet.
+`;return e.condition.includesCheck?a+r+i:i+a+r}(d,n),u(d),(r=d.steps,y(r.some(e=>e.changes)?`Steps, only if that confirms the cause:`:`Steps:`,r.map(f).join(``))),o(e,n)].join(``)}(n,e)):n.isTrialPassed?t.a(`The trial has passed.
+${n.reason}
+`):t.a(function(e,n){let{setting:s,reason:c}=e,d=e.recognizedMessage,f=d?.answers.at(0);return[e.isResolved?``:`The cause is not known yet.
 `,d?`${_(d,n)}  This only shows: ${t.o(d.means)}
 `:``,f?b(f.notes):``,r(e,n),c===null?``:`${c}
 `,s?y(`Setting:`,l({setting:s,ruleId:null},n)):``,g(e.state),i(e),a(e),f?u(f):``,o(e,n)].join(``)}(n,e))}function r({message:e},n){if(!e)return``;let r=e.from===null?``:`  From: ${e.from}
