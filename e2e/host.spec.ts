@@ -12,7 +12,7 @@ test('the result appears below the paste field, which does not move', async ({ w
   await field.click()
   const box = await field.boundingBox()
   await field.fill(nodes)
-  await page.getByRole('dialog').getByRole('button', { name: 'Check', exact: true }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Check the host cluster' }).click()
   await expect(page.getByRole('dialog').getByText(/Kubernetes 1\.35, 3 nodes/)).toBeInViewport()
   expect(await field.boundingBox()).toEqual(box)
 })
