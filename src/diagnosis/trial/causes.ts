@@ -128,6 +128,8 @@ const trialCauses: readonly TrialCause[] = [
 export const findTrialCause = (text: string): TrialCause =>
   trialCauses.find(({ pattern }) => pattern.test(text)) ?? otherCause
 
+export const hasKnownTrialCause = (text: string): boolean => findTrialCause(text) !== otherCause
+
 function findAmountSetting({ text, part, isClaim, values, workload }: RejectedTrialObject): Path {
   if (isClaim) return findClaimSetting(values, part, 'size')
   const { bound, resource } =

@@ -21,6 +21,7 @@ function reject(position: number, reason: string) {
 
 test.each([
   ['a complete answer', true, pass],
+  ['an answer from a mail', true, pass.map((line) => `> ${line.replaceAll(' ', '\u00a0')}`)],
   ['a pass after a rejection', true, [...reject(1, 'no'), ...pass]],
   ['an answer without standard error', false, pass.slice(0, -1)],
   ['two answers that each lack an object', false, [...pass.slice(1), ...pass.slice(0, -1)]],
@@ -63,3 +64,14 @@ test.each([
     },
   }),
 )
+
+test('an answer is read at any width of a terminal', () => {
+  const rejection = reject(3, 'maximum storage usage per PersistentVolumeClaim is 5Gi, but request is 10Gi')
+  for (let width = 40; width < 200; width++) {
+    const wrap = (line: string) => line.match(new RegExp(`.{1,${width}}`, 'g')) ?? []
+    expect(diagnose(pass.flatMap(wrap)), `width ${width}`).toHaveProperty('isTrialPassed')
+    expect(JSON.stringify(diagnose(rejection.flatMap(wrap))), `width ${width}`).toContain(
+      'etcd.deploy.statefulSet.persistence.volumeClaim.size',
+    )
+  }
+})

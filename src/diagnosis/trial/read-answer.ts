@@ -1,6 +1,7 @@
 import { type TrialName, findTrialName } from '../../core/cluster/topology/trial/names.ts'
-import { splitLinesWithoutPasteMarks } from '../../core/text/paste/clean-output.ts'
+import { cleanPastedOutput } from '../../core/text/paste/clean-output.ts'
 import { startsWithPrompt } from '../../core/text/paste/terminal.ts'
+import { hasKnownTrialCause } from './causes.ts'
 
 // Reads what kubectl prints for the trial: a line for each accepted object, and an error for each other one.
 
@@ -28,7 +29,7 @@ interface Entry extends TrialRejection {
 }
 
 const createdPattern =
-  /(?:^|\s)(?:pod|persistentvolumeclaim|(?:cluster)?role\.rbac\.authorization\.k8s\.io)\/\S+ created\b(?<suffix>.*)/
+  /(?:^|\s)(?:pod|persistentvolumeclaim|(?:cluster)?role\.rbac\.authorization\.k8s\.io)\/[a-z\d-]+(?: c|\s*$)/
 const rejectionStartPattern = /Error from server|error when creating "|The \w+ "[^"]{1,100}" is invalid/
 /** The start of a table or description, which the user adds to confirm the cause. */
 const otherOutputPattern = /^(?:NAME|Name:|Resources) {2}/
@@ -38,7 +39,7 @@ const maxErrorLength = 5000
 /** Returns the last answer in a text, or null if it has none. */
 export function readTrialAnswer(text: string): TrialAnswer | null {
   if (!text.includes('-trial-')) return null
-  const lines = splitLinesWithoutPasteMarks(text)
+  const lines = cleanPastedOutput(text)
   const allEntries = lines.flatMap((_, index) => readEntry(lines, index) ?? [])
   const lastName = allEntries.findLast(({ name }) => name)?.name
   if (!lastName) return null
@@ -58,12 +59,7 @@ export function readTrialAnswer(text: string): TrialAnswer | null {
 
 function readEntry(lines: readonly string[], lineIndex: number): Entry | null {
   const line = lines[lineIndex] ?? ''
-  const suffix = createdPattern.exec(line)?.groups?.['suffix']?.trim()
-  if (suffix !== undefined) {
-    const name = findTrialName(line)
-    const dryRunOutcome = suffix.startsWith('(server') ? 'accepted' : 'not sent'
-    return name && { name, text: line, lineIndex, outcome: suffix === '' ? 'created' : dryRunOutcome }
-  }
+  if (createdPattern.test(line)) return readCreatedEntry(line, lines[lineIndex + 1] ?? '', lineIndex)
   if (!rejectionStartPattern.test(line)) return null
   const nextLines = lines.slice(lineIndex + 1, lineIndex + maxErrorLines)
   const end = nextLines.findIndex(
@@ -72,17 +68,39 @@ function readEntry(lines: readonly string[], lineIndex: number): Entry | null {
       startsWithPrompt(next),
   )
   const errorLines = [line, ...(end < 0 ? nextLines : nextLines.slice(0, end))]
-  const text = errorLines
-    .map((errorLine) => errorLine.trim())
-    .join(' ')
-    .trim()
-    .slice(0, maxErrorLength)
+  const text = joinErrorLines(errorLines)
   const name = findTrialName(text)
   // Other commands fail too, such as the one that looks for the namespace.
   return /error when creating "/.test(text) || (name && /is (invalid|forbidden)/.test(text))
     ? { name, text, lineIndex, outcome: 'rejected' }
     : null
 }
+
+/** The line may be wrapped anywhere, so spaces are ignored. */
+function readCreatedEntry(line: string, nextLine: string, lineIndex: number): Entry | null {
+  const joined = (line + (createdPattern.test(nextLine) ? '' : nextLine)).replaceAll(/\s/g, '')
+  const { object = '', suffix } =
+    /\/(?<object>[a-z\d-]{1,100}\d)created(?<suffix>\((?:server)?)?/.exec(joined)?.groups ?? {}
+  const name = findTrialName(object)
+  const dryRunOutcome = suffix === '(server' ? 'accepted' : 'not sent'
+  return name && { name, text: line, lineIndex, outcome: suffix ? dryRunOutcome : 'created' }
+}
+
+/** A terminal breaks a line at any character, and a mail program at a space. The clearer reading wins. */
+function joinErrorLines(lines: readonly string[]): string {
+  const spaced = lines
+    .map((line) => line.trim())
+    .join(' ')
+    .trim()
+    .slice(0, maxErrorLength)
+  const unspaced = lines.join('').trim().slice(0, maxErrorLength)
+  return countClues(unspaced) > countClues(spaced) ? unspaced : spaced
+}
+
+const countClues = (text: string): number =>
+  [findTrialName(text), / (?:pods|persistentvolumeclaims) "/.test(text), hasKnownTrialCause(text)].filter(
+    Boolean,
+  ).length
 
 /** A run mentions each object once, so a repetition belongs to an earlier run. */
 function takeLastRun(entries: readonly Entry[], { release, total }: TrialName): readonly Entry[] {
