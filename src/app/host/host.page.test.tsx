@@ -4,6 +4,7 @@ import { recordedOutput } from '../recorded-outputs.fixture.tsx'
 import { defaultConfig, encodeLink } from '../../core/index.ts'
 import { listRecentDrafts } from '../base/state/drafts.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
+import { firstVisit } from '../../wizard/actions/wander.fixture.ts'
 
 const dialog = () => within(screen.getByRole('dialog', { name: 'Host cluster' }))
 
@@ -158,7 +159,7 @@ const printNode = (version: string) =>
   `NAME  STATUS  ROLES   AGE  VERSION\nn1    Ready   <none>  1d   ${version}\n`
 
 test('nodes of another platform are a warning, and a changed class is named with its reason', async () => {
-  const page = await visitPage()
+  const page = await openPage({ config: firstVisit() })
   await open(page)
   await page.user.selectOptions(dialog().getByRole('combobox', { name: 'Platform' }), 'gke')
   await page.user.type(dialog().getByRole('textbox', { name: 'Nodes' }), '3')
