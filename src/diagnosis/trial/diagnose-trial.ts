@@ -7,7 +7,6 @@ import type { TrialAnswer, TrialRejection } from './read-answer.ts'
 import {
   type TrialName,
   describeTrialLimits,
-  findTrialName,
   formatTrialName,
   trialLabelKey,
 } from '../../core/cluster/topology/trial/names.ts'
@@ -112,7 +111,7 @@ interface RejectionContext {
 }
 
 function describeRejection(
-  { text, lineIndex }: TrialRejection,
+  { name, text, lineIndex }: TrialRejection,
   { release, namespace, part, notes }: RejectionContext,
   input: DiagnosisInput,
   { findSettingVersions }: DiagnosisReferenceData,
@@ -129,7 +128,6 @@ function describeRejection(
   const steps = [...(cause.advice ? [cause.advice()] : adviseSetting(path)), t`Run the trial again.`]
   const quote = maskSecrets(text).slice(0, maxExcerptLength)
   const { index: start = 0, 0: highlight = '' } = cause.pattern.exec(quote) ?? {}
-  const name = findTrialName(text)
   return {
     symptom: cause.symptomId,
     means: t`In the trial for ${release}, the host cluster rejects ${describeObject(part, isClaim)}.`,

@@ -2,7 +2,7 @@ import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read, setAtPath } from '../../../text/values/tree.ts'
 import { computeQuotaUsage, normaliseQuotaKey } from '../../topology/resources/quota-usage.ts'
-import type { Workload } from '../../topology/workloads.ts'
+import { type Workload, listObjectsOfManifests } from '../../topology/workloads.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
 import { hasPodTemplateChanged, type RenderedRelease, findReleaseObjects } from '../rendered-release.ts'
 
@@ -23,7 +23,7 @@ export function listRolloutQuotaEffects(
   const newControlPlane = findReleaseObjects(newRelease).controlPlane
   if (!oldControlPlane || !newControlPlane || !willPodsOverlap(oldControlPlane, newControlPlane)) return []
 
-  const newObjects = newRelease.manifests.map(({ object }) => object).filter((object) => object !== null)
+  const newObjects = listObjectsOfManifests(newRelease.manifests)
   // A copy of the old Deployment with one replica stands for the old pod that is still running.
   const oldDeploymentWithOnePod = setAtPath(oldControlPlane.object, ['spec', 'replicas'], 1)
   const namespace = read.string(newControlPlane.object, ['metadata', 'namespace'])
