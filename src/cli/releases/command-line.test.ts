@@ -8,6 +8,7 @@ import release14 from './release-1.4.0.json'
 import release15 from './release-1.5.2.json'
 import release16 from './release-1.6.0.json'
 import release17 from './release-1.7.0.json'
+import release18 from './release-1.8.0.json'
 
 // Version 1.0.0 has the library of the fourth release, and promised its command line too. Each JSON file has
 // what that build printed.
@@ -29,6 +30,7 @@ const releases = [
   ['1.5.2', release15],
   ['1.6.0', release16],
   ['1.7.0', release17],
+  ['1.8.0', release18],
 ] as const
 
 describe.each(endsOf(releases))('as in %s,', (_, recorded) => {

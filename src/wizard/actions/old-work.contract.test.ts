@@ -33,7 +33,7 @@ const recorded = (name: string): unknown[] =>
     .map((line): unknown => JSON.parse(line))
 
 /** With what each release read from its links. */
-const saved = ['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.2', '1.6.0', '1.7.0'].flatMap(
+const saved = ['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.2', '1.6.0', '1.7.0', '1.8.0'].flatMap(
   (version) => recorded(`saved-${version}`) as Line[],
 )
 
@@ -82,6 +82,8 @@ test.each([
   ['production of 1.6.0', 'Region', 'region', 'eu'],
   ['production of 1.7.0', 'Region', 'region', 'eu'],
   ['small of 1.7.0', 'Region', 'region', 'eu'],
+  ['production of 1.8.0', 'Region', 'region', 'eu'],
+  ['small of 1.8.0', 'Region', 'region', 'eu'],
 ])('%s takes an edit of %s, and has nothing left to fill in', (id, title, key, text) => {
   const edited = filled(draftOf(id), title, text)
   expect(readBackupJobSettings(edited.overrides)).toEqual({
