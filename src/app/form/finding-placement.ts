@@ -15,12 +15,6 @@ export const endOfStepAnchor = 'end'
 /** Stands in for the ID of a step in the view "All settings", which lists every setting of the chart. */
 export const allSettingsViewId = 'settings'
 
-/**
- * Findings of severity `info` appear only on the findings page. This rule is the exception, because it
- * advises against the value of its field.
- */
-const onlyInfoRuleShownAtField = 'priorityclass-system'
-
 interface PlacedFinding {
   readonly finding: Finding
   readonly anchor: string
@@ -95,7 +89,7 @@ export function placeFindings(
 }
 
 function isShownElsewhere(finding: Finding, stepId: string, { view }: WizardState): boolean {
-  const isOnlyOnFindingsPage = finding.severity === 'info' && finding.rule !== onlyInfoRuleShownAtField
+  const isOnlyOnFindingsPage = finding.severity === 'info' && !finding.isShownAtField
   if (isOnlyOnFindingsPage) return true
   // An empty field shows its own hint, but one with the placeholder of a secret looks complete.
   if (finding.isValueToFill) return finding.rule !== 'secret-placeholder-left'

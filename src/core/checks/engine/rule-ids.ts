@@ -330,6 +330,7 @@ export const ruleIds = [
   'quota-default-size',
   'quota-default-twin-wins',
   'quota-eaten-by-node-services',
+  'quota-exceeds-memory',
   'quota-lb',
   'quota-lb-node-ports',
   'quota-merge',

@@ -134,6 +134,8 @@ export interface RawFinding {
    * fault.
    */
   readonly missingFact?: OptionalFactId
+  /** A note appears only in the list of findings, unless it advises against the value of its field. */
+  readonly isShownAtField?: true
   /** Replaces the severity of the rule. */
   readonly severity?: Severity
   /**

@@ -34,7 +34,7 @@ export function listControlPlaneEnvVariables(values: JsonObject): readonly EnvVa
   return [...readEnvList(values, controlPlaneEnvPath), ...readEnvList(values, distroEnvPath)]
 }
 
-function readEnvList(values: JsonObject, listPath: Path): readonly EnvVariable[] {
+export function readEnvList(values: JsonObject, listPath: Path): readonly EnvVariable[] {
   return read.list(values, listPath).map((item, index) => {
     const hasValueFrom = isObject(item) && isObject(item['valueFrom'])
     return {

@@ -58,8 +58,8 @@ export const resourceRules: readonly Rule[] = [
     id: 'resources-gomemlimit',
     severity: 'info',
     title: 'The control plane may hit its memory limit',
-    why: 'In large containers, Go frees memory late. Setting GOMEMLIMIT to about three quarters of the limit prevents this.',
-    docs: [sizingGuide],
+    why: 'In large containers, Go frees memory late. GOMEMLIMIT makes a process free it sooner. But the syncer, the API server and the controller manager each get the whole amount, so together they can still exceed the limit.',
+    docs: [sizingGuide, 'loft-sh/vcluster pkg/util/command/command.go@v0.36.1'],
     check: checkGoMemoryLimit,
     examples: {
       bad: [controlPlaneExample({ limits: { memory: '8Gi' } })],

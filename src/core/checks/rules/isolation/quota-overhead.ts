@@ -5,7 +5,7 @@ import {
   normaliseQuotaKey,
 } from '../../../cluster/topology/resources/quota-usage.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
-import { bytesPerMebibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
+import { bytesPerMebibyte, quantityToNumber, bytesPerGibibyte } from '../../../text/formats/quantity.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { installerTraitsById } from '../../../tool-names.ts'
@@ -181,6 +181,15 @@ export function countFittingTenantPods(context: RuleContext, key: string): numbe
   return Math.floor((allowedAmount - overhead) / amountPerPod + roundingTolerance)
 }
 
+/** Returns the amount of a key that holds the overhead and the pods, as a whole number or in whole Gi. */
+export function suggestAmountForPods(context: RuleContext, key: string, tenantPods: number): number | string {
+  const amountPerPod = estimateAmountPerPod(context.values, normaliseQuotaKey(key)) ?? 0
+  const amount = (computeQuotaOverhead(context, key) ?? 0) + tenantPods * amountPerPod
+  return isInBytes(key) ? `${Math.ceil(amount / bytesPerGibibyte)}Gi` : Math.ceil(amount)
+}
+
+const isInBytes = (key: string): boolean => key.includes('memory') || key.endsWith('storage')
+
 /**
  * Estimates how much of a quota key one pod takes. It assumes one Service for each pod, and one container
  * with the defaults of the LimitRange. Returns null for a key that does not grow with the number of pods.
@@ -204,8 +213,7 @@ const mebibytesPerGibibyte = 1024
  * Formats an amount, rounded up: bytes as `320Mi` or `1.25Gi`, and anything else with up to three decimals.
  */
 export function formatQuotaAmount(key: string, amount: number): string {
-  const isBytes = key.includes('memory') || key.endsWith('storage')
-  if (!isBytes) return String(Math.ceil(amount * 1000) / 1000)
+  if (!isInBytes(key)) return String(Math.ceil(amount * 1000) / 1000)
   const mebibytes = amount / bytesPerMebibyte
   if (mebibytes < mebibytesPerGibibyte) return `${Math.ceil(mebibytes)}Mi`
   const gibibytes = mebibytes / mebibytesPerGibibyte

@@ -5,12 +5,13 @@ import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { countFittingTenantPods, readQuotaInUserFile } from './quota-overhead.ts'
+import { readQuotaInUserFile } from './quota-overhead.ts'
 import {
   checkNodePortsForTenantBalancers,
   checkQuotaAllowsApiLoadBalancer,
   checkQuotaAllowsApiNodePorts,
 } from './service-quota.ts'
+import { checkMemoryHoldsQuota, checkQuotaCapacity } from './quota-capacity.ts'
 
 // These rules check the ResourceQuota that the chart creates in the host cluster. It limits the tenants'
 // workloads, but the control plane and its Service count against it too.
@@ -58,7 +59,7 @@ export const tenantQuotaRules: readonly Rule[] = [
     title: 'The default quota allows few pods',
     why: 'The defaults for pods, ephemeral storage, CPU limits and Services each allow about 20, including the control plane, etcd and CoreDNS. Raising only one has little effect.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
-    check: checkDefaultQuotaCapacity,
+    check: checkQuotaCapacity,
     examples: {
       bad: [
         ruleExample.policies({ resourceQuota: { enabled: true } }),
@@ -81,6 +82,25 @@ export const tenantQuotaRules: readonly Rule[] = [
         ruleExample.resourceQuota({ 'count/pods': 10 }),
         ruleExample.resourceQuota({ pods: 10 }),
         ruleExample.resourceQuota({ 'limits.cpu': 8 }),
+      ],
+    },
+  },
+  {
+    id: 'quota-exceeds-memory',
+    severity: 'info',
+    title: 'The quota allows more pods than the memory may hold',
+    why: 'The control plane and etcd need memory for every pod, and are killed at their limits. The estimate comes from one run with ordinary pods; minimal pods need a fifth as much.',
+    docs: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'],
+    check: checkMemoryHoldsQuota,
+    examples: {
+      bad: [ruleExample.resourceQuota({ 'count/pods': 5000 })],
+      good: [
+        ruleExample.resourceQuota({ 'count/pods': 1000 }),
+        ruleExample.resourceQuota({ 'count/pods': 5000, pods: 100 }),
+        ruleExample.resourceQuota(
+          { 'count/pods': 20_000 },
+          { controlPlane: { statefulSet: { resources: { limits: { memory: '8Gi' } } } } },
+        ),
       ],
     },
   },
@@ -232,55 +252,6 @@ function reportImplicitPolicy(kind: 'LimitRange' | 'ResourceQuota'): RawFinding 
   }
 }
 
-function listUserKeys(context: RuleContext): readonly string[] {
-  return Object.keys(readQuotaInUserFile(context))
-}
-
-/** How many pods of tenants fit into one key of the quota. */
-interface KeyCapacity {
-  readonly key: string
-  readonly podCount: number
-}
-
-/** Counts the pods of tenants that fit into each key. Keys for which that is unknown are left out. */
-function listCapacities(context: RuleContext, keys: readonly string[]): readonly KeyCapacity[] {
-  const capacities: KeyCapacity[] = []
-  for (const key of keys) {
-    const podCount = countFittingTenantPods(context, key)
-    if (podCount !== null) capacities.push({ key, podCount })
-  }
-  return capacities
-}
-
-/** The keys of the default quota that each further pod takes something from. */
-const podLimitingKeys = [
-  'count/pods',
-  ...['ephemeral-storage', 'cpu', 'memory'].flatMap((resource) => [
-    `requests.${resource}`,
-    `limits.${resource}`,
-  ]),
-  'count/services',
-]
-
-/** Reports the default keys that allow the fewest pods, unless a user key is at least as tight. */
-function checkDefaultQuotaCapacity(context: RuleContext): readonly RawFinding[] {
-  if (!isPolicyRendered(context, quotaEnabledPath)) return []
-  const userKeys = listUserKeys(context)
-  const defaultKeys = podLimitingKeys.filter((key) => !userKeys.includes(key))
-  const defaultCapacities = listCapacities(context, defaultKeys)
-  if (defaultCapacities.length === 0) return []
-
-  const podLimit = Math.min(...defaultCapacities.map(({ podCount }) => podCount))
-  const isLimitChosenByUser = listCapacities(context, userKeys).some(({ podCount }) => podCount <= podLimit)
-  if (isLimitChosenByUser) return []
-  // The rules `quota-too-small` and `quota-no-room` report a quota into which no pod fits.
-  if (podLimit <= 0) return []
-
-  const limitingKeys = defaultCapacities.filter(({ podCount }) => podCount === podLimit).map(({ key }) => key)
-  const message = t`About ${podLimit} pods of tenants fit into the default quota (${limitingKeys.join(', ')}).`
-  return [{ paths: limitingKeys.map((key) => [...quotaPath, key]), message }]
-}
-
 const maxListedKeys = 3
 
 /** Reminds a user who has changed an amount of the quota that the default keys still apply. */
@@ -289,7 +260,7 @@ function checkRemainingDefaultKeys(context: RuleContext): readonly RawFinding[] 
   const hasChangedAmount = Object.keys(read.object(context.overrides, quotaPath)).length > 0
   if (!isPolicyRendered(context, quotaEnabledPath) || !hasChangedAmount) return []
   const allKeys = Object.keys(read.object(context.values, quotaPath))
-  const userKeys = new Set(listUserKeys(context))
+  const userKeys = new Set(Object.keys(readQuotaInUserFile(context)))
   const defaultKeys = allKeys.filter((key) => !userKeys.has(key))
   if (defaultKeys.length === 0) return []
 

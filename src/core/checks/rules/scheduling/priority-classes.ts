@@ -112,7 +112,7 @@ function checkSystemClasses(context: RuleContext): readonly RawFinding[] {
     const message = isRejected
       ? t`GKE rejects the ${podsDisplayName}: no quota in ${namespace} allows ${className}.`
       : t`${className} is meant for the host cluster itself, so the ${podsDisplayName} may be rejected in ${namespace}.`
-    findings.push({ paths: uses.map(({ path }) => path), message, fix: removeFix })
+    findings.push({ paths: uses.map(({ path }) => path), message, fix: removeFix, isShownAtField: true })
   }
   return findings
 }
