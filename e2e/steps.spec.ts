@@ -169,3 +169,23 @@ test('on a phone, the tools are in even columns, and wrapped YAML keeps its inde
   const [first = 0, second = 0] = await key.evaluate((item) => [...item.getClientRects()].map(({ x }) => x))
   expect(second).toBeGreaterThan(first)
 })
+
+test('2,500 pods need larger nodes, and 250 restore the file', async ({ wizard, page }) => {
+  await wizard.open('start')
+  await wizard.whole()
+  await page.getByRole('radio', { name: /EKS/ }).check()
+  await expect(page.getByText(/1\.6 Gi of memory free.*gp3/)).toBeVisible()
+  const file = await wizard.values()
+  const choose = async (name: string) => {
+    await page.getByPlaceholder('Search all settings').fill('how large')
+    await page.getByRole('option', { name: /^How many pods/ }).click()
+    await page.getByRole('radio', { name, exact: true }).check()
+  }
+
+  await choose('2,500')
+  expect(await wizard.values()).toContain('memory: 3.5Gi')
+  await wizard.step('Start')
+  await expect(page.getByText(/4\.1 Gi of memory free/)).toBeVisible()
+  await choose('250')
+  expect(await wizard.values()).toBe(file)
+})

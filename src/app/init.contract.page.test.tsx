@@ -40,11 +40,12 @@ test('init prints what a visitor downloads after answering the form', async () =
   await user.click(await screen.findByRole('radio', { name: /^Embedded etcd/ }))
   await step(/^High availability/)
   await user.click(await screen.findByRole('radio', { name: /^Two/ }))
+  await user.click(screen.getByRole('radio', { name: '2,500' }))
   await step(/^Persistence/)
   await user.tripleClick(await screen.findByLabelText(/^Storage class/))
   await user.keyboard('quick')
   const file = await savedBy(() => user.click(screen.getByRole('button', { name: 'Download values.yaml' })))
   const line =
-    '--platform eks --name shop --chart 0.36 --store embedded-etcd --failures two --storage-class quick'
+    '--platform eks --name shop --chart 0.36 --store embedded-etcd --failures two --pods 1500 --storage-class quick'
   expect(await printFile(line)).toBe(await file.text())
 })

@@ -1,8 +1,13 @@
-import { isMinorAtLeast, resolveDeploymentMode, type Config } from '../../core/index.ts'
+import { resolveDeploymentMode, type Config } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { joinClassNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
-import { type Preset, mainPresets, hostlessPresets } from '../../wizard/steps/start/presets.ts'
+import {
+  type Preset,
+  mainPresets,
+  hostlessPresets,
+  isChartTooOldForPreset,
+} from '../../wizard/steps/start/presets.ts'
 import { loadedActionsModule, dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { createSharedSelector, useWizard } from '../base/state/store.ts'
 import styles from '../../ui/Cards.module.css'
@@ -116,10 +121,6 @@ export function PresetRadio({
       onChange={() => dispatchAnswer('preset', preset.id)}
     />
   )
-}
-
-export function isChartTooOldForPreset({ minChartMinor }: Preset, chartMinor: string): boolean {
-  return minChartMinor !== undefined && !isMinorAtLeast(chartMinor, minChartMinor)
 }
 
 /** Shows how many nodes and how much disk space a preset needs from the host cluster. */

@@ -1,15 +1,9 @@
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { type Preset, specialPresets } from '../../wizard/steps/start/presets.ts'
+import { type Preset, specialPresets, isChartTooOldForPreset } from '../../wizard/steps/start/presets.ts'
 import { goToSettingField } from '../base/routing/open-field.ts'
 import { useWizard } from '../base/state/store.ts'
-import {
-  EditedLabel,
-  isChartTooOldForPreset,
-  RequiredResourcesLabel,
-  PresetRadio,
-  usePresetSelection,
-} from './PresetCards.tsx'
+import { EditedLabel, RequiredResourcesLabel, PresetRadio, usePresetSelection } from './PresetCards.tsx'
 import { messages } from './messages.ts'
 import styles from './Options.module.css'
 import { useImpossibleAnswers } from '../base/form/use-impossible-answers.ts'

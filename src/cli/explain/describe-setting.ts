@@ -22,6 +22,8 @@ import {
 import { documentedRules } from './documented-rules.ts'
 import { formatColumns } from '../safe-text.ts'
 import { type RuleSummary, summariseRule } from './summarise-rule.ts'
+import { listMemoryEstimateRows } from './memory-estimate.ts'
+import { sizeQuestion } from '../../wizard/steps/high-availability/size-question.ts'
 
 // The text that `explain PATH` prints about one setting of the chart: its title and help, facts such as its
 // type and default, the settings below it, and the rules that concern it.
@@ -56,6 +58,7 @@ export async function describeSettingAtPath(
     title ? `${title} (${dottedPath})\n\n` : `${dottedPath}\n\n`,
     help ? `${help}\n\n` : '',
     ...facts.map(formatFact),
+    formatMemoryEstimate(path),
     formatChildSettings(path, index),
     await formatRelatedRules(path),
   ].join('')
@@ -139,6 +142,11 @@ function formatFact({ label, text }: SettingFact): string {
   const margin = ' '.repeat(labelWidth)
   const alignedText = text.trimEnd().replaceAll('\n', `\n${margin}`)
   return `${paddedLabel}${alignedText}\n`
+}
+
+function formatMemoryEstimate(path: Path): string {
+  const table = formatTable('Estimated memory with shared nodes', listMemoryEstimateRows(path))
+  return table && `${table}  ${sizeQuestion.help}\n`
 }
 
 /** Lists the keys directly below a path that the selected chart version has. */

@@ -12,6 +12,7 @@ describe('explain for settings', { timeout: 120_000 }, () => {
       /^Default: +enabled: false\nLicence: .*tier Dev.*^Versions: 0\.22 to .*^ {2}enabled /ms,
     ],
     [['controlPlane.statefulSet.resources.limits.memory'], /^Default: +\dGi$/m],
+    [['controlPlane.statefulSet.resources.requests.memory'], /^ +2,500 +3\.5Gi, 7Gi +4Gi, 8Gi$/m],
     [['controlPlane.distro.k0s.enabled'], /does not have this setting\nVersions: 0\.20 to 0\.25$/m],
     [['controlPlane.distro.k0s.enabled', '--chart', '0.24'], /^Default: +false$/m],
     ['why does kubectl top not work'.split(' '), /^integrations\.metricsServer /],

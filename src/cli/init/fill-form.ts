@@ -6,11 +6,12 @@ import {
   diffValues,
   type Edit,
   formatChartVersion,
-  isMinorAtLeast,
   type Parsed,
   parseDns1035Label,
   parseDnsLabel,
   parsersByFormat,
+  formatPodCount,
+  measuredMemory,
 } from '../../core/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
 import { buildAddHostFactsPatch } from '../../wizard/actions/host-facts-patches.ts'
@@ -19,7 +20,11 @@ import { type ActionEnvironment, buildFormState } from '../../wizard/actions/que
 import { getQuestionById } from '../../wizard/questions/index.ts'
 import { listStorageClassEdits } from '../../wizard/steps/persistence/step.ts'
 import { explainImpossiblePreset } from '../../wizard/steps/start/impossible-preset.ts'
-import { platformByDeploymentMode, type Preset } from '../../wizard/steps/start/presets.ts'
+import {
+  platformByDeploymentMode,
+  type Preset,
+  isChartTooOldForPreset,
+} from '../../wizard/steps/start/presets.ts'
 import { buildDefaultConfigFields } from '../../wizard/steps/start/write.ts'
 import { createCliDeriveOptions, type ReadingIo } from '../command.ts'
 import { loadChartVersionOrThrow } from '../input/built-in-charts.ts'
@@ -30,6 +35,10 @@ import { toFlag } from '../options/table.ts'
 import { UsageError } from '../usage-error.ts'
 import { type InitInput, parseStartingPoint, startingPointNameById } from './options.ts'
 import { loadChartOption } from '../input/charts.ts'
+import type { ConfigWithView } from '../../wizard/form/step.ts'
+import { describeLoweredMemory, describeSize } from '../../wizard/steps/high-availability/size-texts.ts'
+import { listMemoryEstimates, sizes } from '../../wizard/steps/high-availability/memory-sizes.ts'
+import { sizeQuestion } from '../../wizard/steps/high-availability/size-question.ts'
 
 /** The options whose fields the page hides for Standalone and Docker. */
 const hostClusterOptionKeys = ['namespace', 'cluster', 'failures', 'storageClass'] as const
@@ -42,7 +51,7 @@ const hostClusterOptionKeys = ['namespace', 'cluster', 'failures', 'storageClass
 export async function fillForm(
   input: InitInput,
   io: ReadingIo,
-): Promise<{ readonly config: Config; readonly chart: LoadedChart }> {
+): Promise<{ readonly config: Config; readonly chart: LoadedChart; readonly notes: readonly string[] }> {
   const preset = input.startingPoint === undefined ? null : parseStartingPoint(input.startingPoint)
   const { today = '' } = createCliDeriveOptions()
   const startingChart = await loadChartVersionOrThrow(chooseStartingChart(today))
@@ -89,6 +98,9 @@ export async function fillForm(
       `--store ${input.store} tolerates no failed node: use another store, or --failures none`,
     )
 
+  const stateBeforeSize = buildFormState(config, environment)
+  if (input.pods !== undefined) choose(sizeQuestion.questionId, String(findNextSize(input.pods)))
+
   if (input.storageClass !== undefined) {
     const name = parseField('--storage-class', input.storageClass, parsersByFormat['dns-subdomain'])
     const edits = listStorageClassEdits(buildFormState(config, environment), name)
@@ -102,7 +114,28 @@ export async function fillForm(
     const edit: Edit = value === undefined ? { op: 'unset', path } : { op: 'set', path, value }
     perform({ type: 'field', edits: () => [edit] })
   }
-  return { config, chart }
+  const notes =
+    input.pods === undefined ? [] : explainSize(stateBeforeSize, buildFormState(config, environment))
+  return { config, chart, notes }
+}
+
+function findNextSize(pods: number): number {
+  const size = sizes.find((candidate) => pods <= candidate)
+  if (size) return size
+  throw new UsageError(
+    `--pods ${pods}: memory was measured only up to ${formatPodCount(measuredMemory.maxPods)} pods; set it with --set`,
+  )
+}
+
+/** Takes the final state, because single values can change the memory or turn on private nodes. */
+function explainSize(before: ConfigWithView, after: ConfigWithView): readonly string[] {
+  if (listMemoryEstimates(after).length === 0)
+    throw new UsageError(
+      '--pods needs shared nodes: the memory was measured with pods that are synced to a host cluster',
+    )
+  return [describeSize(after), describeLoweredMemory(before, after), sizeQuestion.help].filter(
+    (note) => note !== null,
+  )
 }
 
 async function loadRequestedChart(io: ReadingIo, versionOrPath: string): Promise<LoadedChart> {
@@ -114,13 +147,10 @@ async function loadRequestedChart(io: ReadingIo, versionOrPath: string): Promise
   return chart
 }
 
-function assertPresetFits(
-  { id, minChartMinor, deploymentMode }: Preset,
-  input: InitInput,
-  { catalog }: LoadedChart,
-): void {
+function assertPresetFits(preset: Preset, input: InitInput, { catalog }: LoadedChart): void {
+  const { id, minChartMinor, deploymentMode } = preset
   const name = startingPointNameById[id]
-  if (minChartMinor && !isMinorAtLeast(catalog.minor, minChartMinor))
+  if (isChartTooOldForPreset(preset, catalog.minor))
     throw new UsageError(`${name} needs chart ${minChartMinor} or later`)
   const reason = explainImpossiblePreset({ ...defaultConfig, chart: catalog.minor }, id, catalog)
   if (reason) throw new UsageError(`${name}: ${reason}`)

@@ -13,6 +13,9 @@ test.each([
   { line: 'throw-away --storage-class quick', message: 'claim no volume' },
   { line: 'docker --platform eks', message: 'takes kind, not' },
   { line: 'standalone --failures one', message: 'takes no --failures' },
+  { line: '--pods 5001', message: 'only up to 5,000' },
+  { line: 'docker --pods 10', message: 'needs shared nodes' },
+  { line: '--pods 10 --set privateNodes.enabled=true', message: 'needs shared nodes' },
   { line: '--name a\nb:', message: '--name' },
 ])('init prints no file for a choice that the page lacks: $line', async ({ line, message }) => {
   expect(await runLine(line)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) })
@@ -21,6 +24,7 @@ test.each([
 test.each([
   { line: '--platform gke --storage-class standard', code: 0, message: /^warning: .*hard disks/m },
   { line: 'large', code: 0, message: /licence is required/ },
+  { line: 'large --pods 250', code: 0, message: /requests 1Gi.*GOMEMLIMIT.*\n.*request was 8Gi/ },
   { line: 'external-etcd', code: 1, message: /^to fill in: .*external\.endpoint/m },
 ])('init prints the file, and its problems on standard error: $line', async ({ line, code, message }) => {
   expect(await runLine(line)).toEqual({

@@ -1,4 +1,4 @@
-import { defaultConfig } from '../../core/index.ts'
+import { defaultConfig, measuredMemory } from '../../core/index.ts'
 import { backingStores } from '../../wizard/steps/backing-store/stores.ts'
 import { toleratedFailuresAnswers } from '../../wizard/steps/high-availability/failures.ts'
 import { allPresets, type Preset, type PresetId } from '../../wizard/steps/start/presets.ts'
@@ -66,6 +66,12 @@ export const initOptions = {
     argument: 'WORD',
     choices: toleratedFailuresAnswers,
     help: 'nodes that may fail',
+    defaultDescription,
+  },
+  pods: {
+    type: 'count',
+    argument: 'N',
+    help: `pods of tenants to estimate the memory for, up to ${measuredMemory.maxPods}`,
     defaultDescription,
   },
   storageClass: {

@@ -158,6 +158,7 @@ function createServer(): McpServer {
         chart: z.string().optional().describe('vCluster chart version, such as 0.38'),
         store: z.enum(initOptions.store.choices).optional().describe('Backing store'),
         failures: z.enum(initOptions.failures.choices).optional().describe('Nodes that may fail'),
+        pods: z.number().int().optional().describe('Pods of tenants to estimate the memory for, up to 5000'),
         storageClass: z.string().optional().describe('Storage class of the data volumes'),
         set: z
           .array(z.string().max(maxValuesCharacters))

@@ -22,7 +22,7 @@ import { describeUnreadKinds } from '../cluster/describe-facts.ts'
  */
 export function runInit(input: InitInput, callerIo: OperationIo): Promise<NewValues & WithStderrLines> {
   return collectStderrLines(callerIo, async (io) => {
-    const { config, chart } = await fillForm(input, io)
+    const { config, chart, notes } = await fillForm(input, io)
     io.secrets?.addInput(config.overrides)
     await warnIfVersionUnverified(io, input.chart)
     const view = derive({ ...config, confirmedChecks: notSureAnswersToAllQuestions }, chart, {
@@ -42,6 +42,7 @@ export function runInit(input: InitInput, callerIo: OperationIo): Promise<NewVal
     const valuesToFill = view.valuesToFill.map(({ path, help }) => ({ path, help }))
     const lines = [
       ...describeUnreadFacts(config, view, input),
+      ...notes.map((note) => `size: ${note}`),
       ...findings
         .filter(({ rule }) => rule !== 'value-to-fill-in')
         .map(({ severity, title, message, rule }) => `${severity}: ${title}. ${message} [${rule}]`),

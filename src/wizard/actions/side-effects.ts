@@ -27,6 +27,9 @@ import { findFormLocations } from '../steps/field-index.ts'
 import { differsFromStartingPoint } from '../steps/start/starting-point-diff.ts'
 import { allPresets } from '../steps/start/presets.ts'
 import { withComponentPrefix } from '../summary/settings.ts'
+import { describeLoweredMemory, describeResizedMemory } from '../steps/high-availability/size-texts.ts'
+import { isSizedSetting, readSize, smallestSize } from '../steps/high-availability/memory-sizes.ts'
+import { sizeQuestion } from '../steps/high-availability/size-question.ts'
 
 // Writes the sentence that tells the user what else an answer has changed, such as "The control plane now has
 // 3 replicas".
@@ -64,6 +67,7 @@ export function describeSideEffects(event: AnswerEvent): string {
     describeNewVersion(event),
     describeNewBackingStore(event),
     ...describeReplicasAndVolumes(event),
+    describeMemory(event),
     describeDisabledFeatures(event),
     describeReplacedBackupJob(event),
     describeOverwrittenFields(event),
@@ -123,6 +127,12 @@ function describeReplicasAndVolumes(event: AnswerEvent): readonly string[] {
     ? t`the control plane now has ${replicasText} and ${volumesText}`
     : t`the control plane now has ${volumesText}`
   return [controlPlaneClause]
+}
+
+function describeMemory({ questionId, stateBefore, stateAfter }: AnswerEvent): string | null {
+  if (questionId === sizeQuestion.questionId) return describeLoweredMemory(stateBefore, stateAfter)
+  const hadLargerSize = (readSize(stateBefore) ?? 0) > smallestSize
+  return hadLargerSize ? describeResizedMemory(stateBefore, stateAfter) : null
 }
 
 function hasChangedReplicas({ stateBefore, stateAfter }: AnswerEvent): boolean {
@@ -195,6 +205,7 @@ function describeOverwrittenFields(event: AnswerEvent): string | null {
   const changes = diffValues(stateBefore.config.overrides, stateAfter.config.overrides)
   for (const { path, before: oldValue } of changes) {
     if (isCoveredByOtherClause(questionId, path)) continue
+    if (isSizedSetting(path) && readSize(stateBefore) !== null) continue
     // A value that came from the starting point is not the user's own.
     const wasEnteredByUser = oldValue !== undefined && differsFromStartingPoint(stateBefore.config, path)
     const fieldName = wasEnteredByUser ? nameFieldOnOtherStep(path, stepId) : null

@@ -165,6 +165,9 @@ export interface SummaryOptions {
 
   // The answer row:
 
+  /** Replaces a title that is worded as a question. */
+  readonly title?: string
+
   /**
    * The answer always gets a row, under the heading "Operation". Use it for answers that reviewers look for.
    */

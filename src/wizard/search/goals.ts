@@ -374,6 +374,15 @@ export const searchGoals: readonly SearchGoal[] = [
     paths: ['controlPlane.backingStore.database.external.dataSource'],
     phrases: ['postgres|postgresql|mysql|mariadb|rds', 'postgres|postgresql|mysql|mariadb|rds database'],
   },
+  {
+    paths: ['set-up/pods', 'controlPlane.statefulSet.resources.requests.memory'],
+    phrases: [
+      'sizing|dimensionierung',
+      'howlarge|howbig|wiegroß',
+      'numberofpods|howmanypods|podcount|wievielepods',
+      'anzahl pods',
+    ],
+  },
   { paths: ['controlPlane.statefulSet.resources'], phrases: ['oom|oomkilled', 'outofmemory'] },
   {
     paths: ['controlPlane.distro.k8s.resources'],

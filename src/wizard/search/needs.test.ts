@@ -27,6 +27,7 @@ test.each([
   ['run everything on certain nodes', 'sync.fromHost.nodes.selector.labels'],
   ['reach a service of the host cluster', 'networking.replicateServices.fromHost'],
   ['publish a service to the host', 'networking.replicateServices.toHost'],
+  ['how large must it be?', 'controlPlane.statefulSet.resources.requests.memory'],
   ['give a team a quota', 'policies.resourceQuota'],
   ['default limits for containers', 'policies.limitRange'],
   ['how do I forbid privileged pods', 'policies.podSecurityStandard'],

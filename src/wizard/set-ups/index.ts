@@ -20,6 +20,7 @@ import { dnsZonesSetUp } from '../steps/workloads/dns-zones.ts'
 import { cloudIdentitySetUp } from '../steps/workloads/features.ts'
 import type { SetUp } from './set-up.ts'
 import { nodeSelectionSetUp } from '../steps/scheduling/node-selection-set-up.ts'
+import { sizeSetUp } from '../steps/high-availability/size-question.ts'
 
 /** Owns no settings. It only adds a step after the installation that tests the network policies. */
 const networkPolicyTestSetUp: SetUp = { listPostInstallSteps: listNetworkPolicyTestSteps }
@@ -62,6 +63,7 @@ export const setUps: readonly SetUp[] = [
   kubeletMetricsSetUp,
   internetAccessSetUp,
   networkIsolationSetUp,
+  sizeSetUp,
   limitRangeSetUp,
   quotaSetUp,
 ]

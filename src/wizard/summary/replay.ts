@@ -119,7 +119,7 @@ function buildAnswerRow(question: AskedQuestion, userState: FormState): SummaryR
     id,
     stepId: step,
     // If the question has only one setting, the title names that setting's component, such as etcd.
-    title: withComponentPrefix(translate(title), onlyPath?.split('.') ?? []),
+    title: withComponentPrefix(translate(summaryOptions?.title ?? title), onlyPath?.split('.') ?? []),
     valueText: summaryOptions?.formatAnswer?.(userState) ?? describe(userState),
     summaryOptions,
   }

@@ -44,7 +44,8 @@ test('says what was decided, also to a reader who has only the values', () => {
 
     ### Operation
 
-    - **Prometheus alerts:** On
+    - **Memory:** Estimated for up to 250 pods
+      - **Prometheus alerts:** On
     - **Scheduled backups:** Hourly to S3, 14 kept
     - **Access:** Internal only
     - **Workloads:** Pods and Services

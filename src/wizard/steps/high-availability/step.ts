@@ -16,8 +16,11 @@ import { alertsSection } from './alerts.ts'
 import { disruptionBudgetsSwitch, hasDisruptionBudgets } from './budgets.ts'
 import { leaderElectionSection } from './leader-election.ts'
 import { zoneSwitch } from './zones.ts'
+import { toRow, syncsWorkloadsToHost } from '../../form/field.ts'
+import { describeSize } from './size-texts.ts'
+import { sizeQuestion } from './size-question.ts'
 
-// The form of the High availability step: how many nodes or zones may fail, the replica counts, and
+// The form of the High availability step: how many nodes or zones may fail, the replica counts, the size, and
 // collapsible sections for resources, leader election, disruption budgets, DNS and alerts.
 
 const statefulSetPath = 'controlPlane.statefulSet'
@@ -250,6 +253,12 @@ export const highAvailabilityStep: Step = {
     { title: 'Zones', isTitleHidden: true, rows: [{ title: zoneSwitch.title, entries: [zoneSwitch] }] },
     { title: 'Replicas', rows: replicaRows },
     { title: 'Available nodes', customComponent: 'nodes' },
+    {
+      title: 'Size',
+      isTitleHidden: true,
+      when: syncsWorkloadsToHost,
+      rows: [{ ...toRow(sizeQuestion), note: (config, view) => describeSize({ config, view }) }],
+    },
     {
       title: 'Details',
       isTitleHidden: true,

@@ -34,6 +34,7 @@ import { whenInValuesFile, type SwitchEntry } from '../../form/switch.ts'
 import { internetAccessSwitch, kubeletMetricsSwitch, tokensInSecretsSwitch } from './hardening.ts'
 import { isolationPolicySections } from './policy-sections.ts'
 import { syncRealNodesSwitch } from '../workloads/features.ts'
+import { describeSmallerQuota } from '../high-availability/size-texts.ts'
 
 // The form of the Isolation step, which restricts tenants: quota, default limits, Pod Security, network
 // isolation and a node pool.
@@ -87,7 +88,8 @@ const quotaRow: FormRow = {
     const cpu = roundToTenths(controlPlaneUsage.get('requests.cpu') ?? 0)
     const memory = roundToTenths((controlPlaneUsage.get('requests.memory') ?? 0) / bytesPerGi)
     const podCount = controlPlaneUsage.get('count/pods') ?? 0
-    return t`The control plane uses ${cpu} CPU, ${memory} Gi and ${podCount} pods of this quota.`
+    const usageText = t`The control plane uses ${cpu} CPU, ${memory} Gi and ${podCount} pods of this quota.`
+    return [usageText, describeSmallerQuota({ config, view })].filter(Boolean).join(' ')
   },
 }
 

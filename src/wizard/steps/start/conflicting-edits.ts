@@ -18,10 +18,7 @@ import { buildAccessMethodEdits } from '../access/access-question.ts'
 // The user can switch to "new values", which are the values of another preset or of a team. This file removes
 // the user's edits that conflict with the new values. The caller then adds the new values.
 //
-// An edit conflicts if the new values "decide" its setting. That happens in two cases:
-// - The new values set the same setting.
-// - The new values leave out a whole feature that tells presets apart. For example, values without
-//   `privateNodes` decide that all settings below `privateNodes` keep their chart defaults.
+// An edit conflicts if the new values "decide" its setting: see `isDecidedByNewValues`.
 
 /**
  * Switches to the backing store of the new values. Also turns off the config's access method, such as an

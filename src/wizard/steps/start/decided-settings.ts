@@ -1,4 +1,5 @@
 import { getAtPath, isPathPrefix, type JsonObject, type Path } from '../../../core/index.ts'
+import { isSizedSetting } from '../high-availability/memory-sizes.ts'
 
 // When the user switches to other values, such as those of a preset or of a team, these new values "decide"
 // some settings. The user's own edits to those settings are then dropped. This file says which settings those
@@ -29,8 +30,9 @@ export function isDefiningSetting(path: Path): boolean {
 }
 
 /**
- * Checks whether the new values decide a setting. They do so in two ways:
+ * Checks whether the new values decide a setting. They do so in three ways:
  * - They write the setting.
+ * - It is a memory request or limit. These are reset together, also where the chart default applies.
  * - They leave out its whole defining section, which means that they want the chart defaults there.
  *
  * For example, values without `privateNodes` decide every setting below that key. Values with `privateNodes`
@@ -38,7 +40,7 @@ export function isDefiningSetting(path: Path): boolean {
  */
 export function isDecidedByNewValues(path: Path, newValues: JsonObject): boolean {
   const isWritten = getAtPath(newValues, path) !== undefined
-  if (isWritten) return true
+  if (isWritten || isSizedSetting(path)) return true
   const section = findDefiningSection(path)
   if (!section) return false
   const sectionPath = section.at(-1) === 'backingStore' ? getStoreSectionPath(path) : section

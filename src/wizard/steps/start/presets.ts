@@ -4,7 +4,7 @@
  * load after the first paint.
  */
 
-import type { DeploymentMode } from '../../../core/index.ts'
+import { type DeploymentMode, isMinorAtLeast } from '../../../core/index.ts'
 
 /** A value that only the user knows. The generated values file has a comment in its place. */
 export interface ValueToFillIn {
@@ -52,6 +52,10 @@ export interface Preset extends TitledItem<PresetId> {
   readonly deploymentMode?: DeploymentMode
 }
 
+export function isChartTooOldForPreset({ minChartMinor }: Preset, chartMinor: string): boolean {
+  return minChartMinor !== undefined && !isMinorAtLeast(chartMinor, minChartMinor)
+}
+
 /** The presets that are always shown, most common first. */
 export const mainPresets: readonly Preset[] = [
   {
@@ -85,7 +89,7 @@ export const specialPresets: readonly Preset[] = [
   {
     id: 'large',
     title: 'Large',
-    summary: 'For thousands of pods. Needs vCluster Platform and fast disks.',
+    summary: '4 CPU and 8Gi per replica, higher API and etcd limits. Needs vCluster Platform.',
     requiredResources: { diskGi: 300, nodeCount: 3 },
   },
   {

@@ -51,10 +51,14 @@ test('a preset wins over the settings that it writes', () => {
 })
 
 test('a preset keeps unrelated settings and comments', () => {
-  const own = edited(edited(ha, memory, '3Gi'), 'sync.toHost.ingresses.enabled', true)
+  const own = edited(
+    edited(ha, 'controlPlane.statefulSet.resources.requests.cpu', '3'),
+    'sync.toHost.ingresses.enabled',
+    true,
+  )
   const next = onPreset({ ...own, text: `${own.text}# mine\n` }, 'try-out')
   expect(next.overrides).toEqual({
-    controlPlane: { statefulSet: { resources: { requests: { memory: '3Gi' } } } },
+    controlPlane: { statefulSet: { resources: { requests: { cpu: '3' } } } },
     sync: { toHost: { ingresses: { enabled: true } } },
   })
   expect(next.text).toContain('# mine')
