@@ -1,6 +1,11 @@
 import type { FormState, QuestionEntry } from '../../form/step.ts'
-import type { Edit } from '../../../core/config.ts'
-import { type JsonObject, deriveTopology, formatPodCount, isSameJson } from '../../../core/index.ts'
+import {
+  type JsonObject,
+  deriveTopology,
+  formatPodCount,
+  isSameJson,
+  type Edit,
+} from '../../../core/index.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import {
   type SizedSetting,
