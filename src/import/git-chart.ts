@@ -28,7 +28,7 @@ interface GitChartFields {
 
 /** Returns the fields that differ from those of a published chart; none for an unrelated folder. */
 export function describeGitChart(url: string, folder: string, revision?: string | null): GitChartFields {
-  if (isVclusterGitChart(url, folder)) return describeRevision(revision)
+  if (isVclusterGitChart(url, folder)) return describeGitRevision(revision)
   // This may be a fork, whose tags need not be vCluster's releases.
   return chartFolderPattern.test(folder) ? { version: null, gitChart: 'unknown' } : {}
 }
@@ -36,10 +36,10 @@ export function describeGitChart(url: string, folder: string, revision?: string 
 /** Like `describeGitChart`, for a chart whose name includes its repository and revision. */
 export function describeGitAddress(address: string): GitChartFields {
   const match = addressPattern.exec(address)
-  return match ? describeRevision(match[1]) : {}
+  return match ? describeGitRevision(match[1]) : {}
 }
 
-function describeRevision(revision: string | null | undefined): GitChartFields {
+export function describeGitRevision(revision: string | null | undefined): GitChartFields {
   const version = parseReleaseTag(revision)
   return {
     name: 'vcluster',

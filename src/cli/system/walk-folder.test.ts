@@ -112,3 +112,57 @@ test.skipIf(process.getuid?.() === 0)('a folder without permission is named', as
   expect(out).toMatch(/closed.*no permission/)
   expect(code).toBe(1)
 })
+
+const wrapperChart = 'name: shop\nversion: 1.0.0\ndependencies: [{ name: vcluster, version: 0.36.1 }]\n'
+
+/** Plans a change of `data/x.txt` from "old" to `newText`. */
+function planWrapper(action: string, links: Texts, newText: string) {
+  const createVersion = (text: string) =>
+    folderWith(
+      {
+        'shop/Chart.yaml': wrapperChart,
+        'shop/values.yaml': 'vcluster: { telemetry: { enabled: false } }\n',
+        'shop/templates/a.yaml': `a: {{ ${action} }}`,
+        'data/x.txt': text,
+        'changing/b.yaml': `b: ${text}`,
+        'reading/c.yaml': 'c: {{ .Files.Get "files/b/x.txt" }}',
+      },
+      links,
+    )
+  return runOnDisk('plan', '--from', createVersion('old'), '--to', createVersion(newText))
+}
+
+const twoLinks = { 'shop/files/a': '../../data', 'shop/files/b': '../../data' }
+const cycle = { ...twoLinks, 'data/loop': '.' }
+const doublingLinks = Object.fromEntries(
+  Array.from({ length: 30 }, (_, level) =>
+    ['a', 'b'].map(
+      (name) => [`shop/files/${level}/${name}`, level === 29 ? '../../../data' : `../${level + 1}`] as const,
+    ),
+  ).flat(),
+)
+
+test.each([
+  { place: 'the second of two links', action: '.Files.Get "files/b/x.txt"', links: twoLinks },
+  { place: 'a cycle', action: '.Files.Get "files/b/loop/loop/x.txt"', links: cycle },
+  { place: 'a pattern of fixed depth', action: '.Files.Glob "fi*/b/*.txt"', links: cycle },
+  { place: 'a link among the templates', action: '1', links: { 'shop/templates/b': '../../changing' } },
+  { place: 'a linked template', action: '1', links: { ...twoLinks, 'shop/templates/c': '../../reading' } },
+])('plan compares a file that a wrapper chart reaches through $place', async ({ action, links }) => {
+  expect(await planWrapper(action, links, 'old')).toMatchObject({ code: 0 })
+  expect(await planWrapper(action, links, 'new')).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/chart\s+changes/),
+  })
+})
+
+test.each([
+  { fault: 'form a cycle', links: cycle, reason: /are\s+not\s+checked/ },
+  { fault: 'multiply', links: doublingLinks, reason: /are\s+not\s+checked/ },
+  { fault: 'leave the repository', links: { 'shop/files': '../..' }, reason: /is\s+not\s+compared/ },
+])('plan fails if the links that a wrapper chart reads $fault', async ({ links, reason }) => {
+  expect(await planWrapper('.Files.Glob "files/**.txt"', links, 'new')).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(reason),
+  })
+})

@@ -22,7 +22,7 @@ import { toMinor } from '../../core/text/formats/minor.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 import { readValues } from '../../core/text/values/yaml.ts'
 import type { FolderEntry } from '../trace/files/read-entries.ts'
-import { listChartFiles, readFingerprint } from './wrapper-files.ts'
+import { findChartFiles, readFingerprint } from './wrapper-files.ts'
 
 // Evaluates one version of a repository, such as the base of a pull request, into a snapshot. Two snapshots
 // can then be compared. The two versions are in different folders, so the file paths in a snapshot are
@@ -42,6 +42,8 @@ export interface RepositoryVersion {
 /** Here, `textsByFile` also has a fingerprint of each file that the templates may read. */
 interface WrapperSnapshot extends Omit<WrapperInputs, 'chartFolders'> {
   readonly unreadableFiles: readonly string[]
+  /** If so, the other fields lack files. */
+  readonly hasTooManyLinks: boolean
 }
 
 /** The facts about a virtual cluster that are compared between two versions of a repository. */
@@ -263,19 +265,21 @@ async function findWrapperInputs(
   if (!inputs) return undefined
   const textsByFile = new Map([...inputs.textsByFile].map(([file, text]) => [toRelativePath(file), text]))
   const unreadableFiles: string[] = []
-  for (const { folder, mayRead } of inputs.chartFolders) {
+  let hasTooManyLinks = false
+  for (const { folder, ...readChecks } of inputs.chartFolders) {
     const chartYaml = toNormalizedPath(folder, 'Chart.yaml')
     const openedFolder = toNormalizedPath(repository.getFile(chartYaml).name, '..')
-    for (const { path, file } of listChartFiles(entries ?? files, openedFolder)) {
-      if (!mayRead(path)) continue
-      const name = toNormalizedPath(toRelativePath(chartYaml), '..', path)
+    const pathsByFile = findChartFiles(entries ?? files, openedFolder, readChecks)
+    if (!pathsByFile) hasTooManyLinks = true
+    for (const [file, paths] of pathsByFile ?? []) {
+      const name = toNormalizedPath(toRelativePath(chartYaml), '..', paths[0] ?? '')
       const fingerprint = await readFingerprint(file)
       if (fingerprint === null) unreadableFiles.push(name)
       // Unlike a template, such a file is found by its path.
-      textsByFile.set(name, `${path} ${fingerprint}`)
+      textsByFile.set(name, `${JSON.stringify(paths)} ${fingerprint}`)
     }
   }
-  return { valuesByPath: inputs.valuesByPath, textsByFile, unreadableFiles }
+  return { valuesByPath: inputs.valuesByPath, textsByFile, unreadableFiles, hasTooManyLinks }
 }
 
 /** The values.yaml of a wrapper chart is imported on its own if its installer cannot be evaluated. */

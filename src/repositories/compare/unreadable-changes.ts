@@ -61,6 +61,10 @@ function listUnevaluatedCode(
 
 /** Names the changed templates of a wrapper chart, and the changed values that they may read. */
 export function describeWrapperChanges(before: ClusterSnapshot, after: ClusterSnapshot): readonly string[] {
+  if (before.wrapperInputs?.hasTooManyLinks || after.wrapperInputs?.hasTooManyLinks)
+    return [
+      'The files of the wrapper chart are not checked: its symbolic links form a cycle, or lead to too many paths.',
+    ]
   const oldTexts = before.wrapperInputs?.textsByFile ?? new Map<string, string>()
   const newTexts = after.wrapperInputs?.textsByFile ?? new Map<string, string>()
   const changedFiles = new Set([

@@ -35,6 +35,8 @@ export interface Repository {
   readonly listFolder: (folder: string) => readonly string[]
   /** Resolves the symbolic links in a path. The location of a traced value is always a resolved path. */
   readonly resolveLinks: (path: string) => string
+  /** Lists the targets of the symbolic links anywhere below a folder. */
+  readonly listLinkTargets: (folder: string) => readonly string[]
   /** Explains why a file was not loaded into `files`. Returns null for a path that was not skipped. */
   readonly explainSkippedFile: (path: string) => string | null
   /** Whether we cannot see a path that may well exist: it is outside of the folder, or too large. */
@@ -115,6 +117,10 @@ export function openRepository(
       return entriesByFolder.get(resolveLinks(folder)) ?? []
     },
     resolveLinks,
+    listLinkTargets: (folder) => {
+      const prefix = `${resolveLinks(folder)}/`
+      return linkPaths.filter((path) => path.startsWith(prefix)).map(resolveLinks)
+    },
     explainSkippedFile: (path) => {
       const cause = findSkipCause(skippedFiles, path)
       return cause ? `${path}: ${cause.reason}` : null

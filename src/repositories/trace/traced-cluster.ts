@@ -10,7 +10,7 @@ import {
   type TracedString,
 } from './traced.ts'
 import type { GitChartRevision } from '../../core/config.ts'
-import { parseReleaseTag } from '../../import/git-chart.ts'
+import { describeGitRevision } from '../../import/git-chart.ts'
 
 // Defines the results of evaluating a repository. A "traced" value is one that carries the file and line
 // where it is set.
@@ -53,12 +53,19 @@ export interface InstallationRoute {
   readonly hostClusterId: string
 }
 
+/** Tests for paths that start at the folder of a chart. */
+export interface ReadChecks {
+  readonly mayRead: (path: string) => boolean
+  /** False only if `mayRead` rejects every path below the folder. */
+  readonly mayReadBelow: (folder: string) => boolean
+}
+
 /** What determines the objects that a wrapper chart installs beside vCluster. */
 export interface WrapperInputs {
   /** Its templates without comments. */
   readonly textsByFile: ReadonlyMap<string, string>
-  /** The wrapper and its own subcharts. `mayRead` accepts the further files in `folder` that matter. */
-  readonly chartFolders: readonly { readonly folder: string; readonly mayRead: (path: string) => boolean }[]
+  /** The wrapper and its own subcharts. The checks accept the further files in `folder` that matter. */
+  readonly chartFolders: readonly (ReadChecks & { readonly folder: string })[]
   /** The values that the templates may read, by dotted path. */
   readonly valuesByPath: ReadonlyMap<string, Json | undefined>
 }
@@ -208,9 +215,9 @@ export function toVersionOrRangeFields(
 export function toGitChartFields(
   revision: TracedString | null,
 ): Pick<TracedCluster, 'version' | 'versionRange' | 'gitChart'> {
-  const tag = parseReleaseTag(revision?.value)
+  const { version: tag, gitChart } = describeGitRevision(revision?.value)
   const version = revision && tag ? { ...revision, value: tag } : null
-  return { version, versionRange: null, gitChart: version ? 'release' : 'unknown' }
+  return { version, versionRange: null, gitChart }
 }
 
 /**

@@ -19,7 +19,7 @@ interface SymbolicLink {
 export type SkippedPathOrLink = SkipCause | SymbolicLink
 
 /** Linux follows at most this many links in a row. */
-const maxLinks = 40
+export const maxLinks = 40
 
 /** Resolves the symbolic links in a path. */
 export function followLinks(

@@ -1,6 +1,7 @@
 import { getBaseName } from '../../../core/text/basics.ts'
 import { compileGlob } from '../../../core/text/go/glob.ts'
 import { isNamedLikeValuesFile } from '../about-vcluster.ts'
+import type { ReadChecks } from '../traced-cluster.ts'
 
 // Tells from the text of a chart's templates which of its files they may read with `.Files`.
 
@@ -15,28 +16,46 @@ const chartFilePattern =
 const documentationPattern = /^(?:README|CHANGELOG|LICENSE)\b/i
 
 /**
- * Returns a test for paths that start at the chart's folder.
  * @param valuesText the values of the chart, from which a template may take the name of a file
  */
-export function createFilesReadCheck(code: string, valuesText: string): (path: string) => boolean {
+export function createFilesReadChecks(code: string, valuesText: string): ReadChecks {
   const loops = [...code.matchAll(loopPattern)].map(({ groups = {} }) => groups)
   const mayBeComputed = (path: string): boolean => {
     const name = getBaseName(path)
     const hasOtherPurpose = documentationPattern.test(name) || isNamedLikeValuesFile(path)
     return !hasOtherPurpose || code.includes(name) || valuesText.includes(name)
   }
-  const checks = [...code.matchAll(referencePattern)].flatMap(({ groups = {} }) => {
+  const checks = [...code.matchAll(referencePattern)].flatMap(({ groups = {} }): readonly ReadChecks[] => {
     const { method, printf, literal, variable } = groups
     // The pattern of the loop has a check of its own.
     if (variable && loops.some((loop) => loop['variable'] === variable)) return []
-    if (literal === undefined || (printf && literal.startsWith('%'))) return [mayBeComputed]
-    if (printf) return [compileGlob(literal.replaceAll(/%\w/g, '**'), 'gobwas')]
-    return [method === 'Glob' ? compileGlob(literal, 'gobwas') : (path: string) => path === literal]
+    if (literal === undefined || (printf && literal.startsWith('%')))
+      return [{ mayRead: mayBeComputed, mayReadBelow: () => true }]
+    if (printf) return [createGlobChecks(literal.replaceAll(/%\w/g, '**'))]
+    if (method === 'Glob') return [createGlobChecks(literal)]
+    return [
+      { mayRead: (path) => path === literal, mayReadBelow: (folder) => literal.startsWith(`${folder}/`) },
+    ]
   })
   const readsAll = loops.some(({ glob }) => !glob)
-  return (path) => {
-    if (checks.length === 0 || chartFilePattern.test(path)) return false
+  const isOffered = (path: string): boolean => checks.length > 0 && !chartFilePattern.test(path)
+  return {
     // `.helmignore` decides which files the chart has.
-    return readsAll || path === '.helmignore' || checks.some((check) => check(path))
+    mayRead: (path) =>
+      isOffered(path) && (readsAll || path === '.helmignore' || checks.some(({ mayRead }) => mayRead(path))),
+    mayReadBelow: (folder) =>
+      isOffered(`${folder}/`) && (readsAll || checks.some(({ mayReadBelow }) => mayReadBelow(folder))),
+  }
+}
+
+function createGlobChecks(glob: string): ReadChecks {
+  const [fixedStart = ''] = glob.split(/[*?[{\\]/, 1)
+  // Of the wildcards, only `**` and a class can match a slash.
+  const maxDepth = /\*\*|\[/.test(glob) ? Infinity : glob.split('/').length
+  return {
+    mayRead: compileGlob(glob, 'gobwas'),
+    mayReadBelow: (folder) =>
+      folder.split('/').length < maxDepth &&
+      (fixedStart.startsWith(`${folder}/`) || folder.startsWith(fixedStart)),
   }
 }

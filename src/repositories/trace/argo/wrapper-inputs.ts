@@ -2,10 +2,10 @@ import { isVclusterChart } from '../../../import/vcluster-chart-name.ts'
 import type { Json, JsonObject, Path } from '../../../core/text/json.ts'
 import { formatPath, getAtPath } from '../../../core/text/values/tree.ts'
 import { listFilesRecursively, type Repository, toNormalizedPath } from '../repository.ts'
-import type { WrapperInputs } from '../traced-cluster.ts'
+import type { WrapperInputs, ReadChecks } from '../traced-cluster.ts'
 import { getStringOrEmpty, toPlainJson } from '../traced.ts'
 import { listAllDependencies, type RepositoryChart } from './repository-chart.ts'
-import { createFilesReadCheck } from './files-references.ts'
+import { createFilesReadChecks } from './files-references.ts'
 
 // Collects the templates of a wrapper chart and the values that they may read. It searches their text,
 // because rendering misses the branches that depend on the host cluster or on values that we cannot read.
@@ -25,8 +25,9 @@ const emptyLinePattern = /^\s*(?:#(?!.*\{\{)|\{\{-? ?\/\*[^*]*\*\/ ?-?\}\}\s*$|$
 
 export function readWrapperInputs(repository: Repository, charts: readonly OwnChart[]): WrapperInputs {
   const textsByFile = new Map(charts.flatMap(({ folder }) => readTemplates(repository, folder)))
+  const linkedTexts = charts.flatMap(({ folder }) => readLinkedTemplates(repository, folder))
   // A chart can include the definitions of any other, with its own values.
-  const code = [...textsByFile.values()].join('\n')
+  const code = [...textsByFile.values(), ...linkedTexts].join('\n')
   const valuesByPath = new Map<string, Json | undefined>()
   for (const chart of charts) {
     const values = toPlainJson(chart.values)
@@ -38,22 +39,43 @@ export function readWrapperInputs(repository: Repository, charts: readonly OwnCh
     for (const path of paths) valuesByPath.set(formatPath([...chart.key, ...path]), getAtPath(values, path))
   }
   const chartFolders = charts.map((chart) => ({
-    folder: chart.folder,
-    mayRead: createReadCheck(repository, chart, code),
+    folder: repository.resolveLinks(chart.folder),
+    ...createReadChecks(repository, chart, code),
   }))
   return { textsByFile, valuesByPath, chartFolders }
 }
 
-function createReadCheck(repository: Repository, { folder, values }: RepositoryChart, code: string) {
+function createReadChecks(
+  repository: Repository,
+  { folder, values }: RepositoryChart,
+  code: string,
+): ReadChecks {
   const valuesText = JSON.stringify(toPlainJson(values)).replaceAll('\\"', '"')
   const mayRunValues = /\btpl\b/.test(code) || includesRemoteTemplate(code)
-  const mayReadFile = createFilesReadCheck(mayRunValues ? code + valuesText : code, valuesText)
-  // Helm renders templates with any extension, but we load only the usual ones.
-  const isUnloadedTemplate = (path: string): boolean =>
-    path.startsWith('templates/') &&
-    !path.endsWith('NOTES.txt') &&
-    !repository.files.has(toNormalizedPath(folder, path))
-  return (path: string): boolean => mayReadFile(path) || isUnloadedTemplate(path)
+  const { mayRead, mayReadBelow } = createFilesReadChecks(mayRunValues ? code + valuesText : code, valuesText)
+  const templatesFolder = repository.resolveLinks(toNormalizedPath(folder, 'templates'))
+  const listedTemplates = new Set(
+    listFilesRecursively(repository, templatesFolder).map(
+      (file) => `templates${file.slice(templatesFolder.length)}`,
+    ),
+  )
+  // Helm also renders templates with an unusual extension, and those in linked folders.
+  const isUnlistedTemplate = (path: string): boolean =>
+    path.startsWith('templates/') && !path.endsWith('NOTES.txt') && !listedTemplates.has(path)
+  return {
+    mayRead: (path) => mayRead(path) || isUnlistedTemplate(path),
+    mayReadBelow: (path) => mayReadBelow(path) || `${path}/`.startsWith('templates/'),
+  }
+}
+
+/** Reads each folder once, because the texts only tell which values and files are used. */
+function readLinkedTemplates(repository: Repository, chartFolder: string): readonly string[] {
+  const targets = new Set(repository.listLinkTargets(toNormalizedPath(chartFolder, 'templates')))
+  for (const target of targets) {
+    for (const next of repository.listLinkTargets(target)) targets.add(next)
+  }
+  const files = new Set([...targets].flatMap((target) => listFilesRecursively(repository, target)))
+  return [...files].map((file) => removeEmptyLines(repository.files.get(file) ?? ''))
 }
 
 function readTemplates(
