@@ -4,7 +4,7 @@ import type { ImportedRelease } from '../../import/index.ts'
 import { installerIds, installerTraitsById } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
-import { SelectInput, TextInput } from '../../ui/Field.tsx'
+import { SelectInput } from '../../ui/Field.tsx'
 import { Panel, StatusText } from '../../ui/Panel.tsx'
 import { formatSettingCount } from '../base/text/describe-config.ts'
 import { setTypedImportText, findMinorOfExactVersion } from '../import/import-session.ts'
@@ -20,6 +20,7 @@ import { ImportNotes } from './Notes.tsx'
 import styles from './OpenExisting.module.css'
 import { type ReleaseDetailsState, useReleaseDetailsForm } from './release-details-form.ts'
 import { useIsOpeningForRecovery } from '../base/routing/recovery.ts'
+import { StackedTextField } from '../base/components/StackedTextField.tsx'
 
 // The form that appears after a text was imported. It asks for the details of the running release that the
 // text lacks, such as its version and name, and lists what the import has left out or changed.
@@ -103,21 +104,21 @@ function MissingDetailFields({ imported, form }: MissingDetailFieldsProps): Reac
     <>
       <div className={styles['told']}>
         {lacksVersion && (
-          <TextField
+          <StackedTextField
             label={messages.versionLabel()}
             isRequired
             error={errors.version}
-            inputProps={register('version')}
+            {...register('version')}
           />
         )}
         {imported.release.name === undefined && (
-          <TextField label={messages.nameLabel()} error={errors.name} inputProps={register('name')} />
+          <StackedTextField label={messages.nameLabel()} error={errors.name} {...register('name')} />
         )}
         {imported.release.namespace === undefined && (
-          <TextField
+          <StackedTextField
             label={messages.namespaceLabel()}
             error={errors.namespace}
-            inputProps={register('namespace')}
+            {...register('namespace')}
           />
         )}
         {!imported.installer && <InstallerField inputProps={register('tool')} />}
@@ -142,40 +143,6 @@ function InstallerField({ inputProps }: { readonly inputProps: UseFormRegisterRe
     <div>
       <label htmlFor={id}>{messages.installerLabel()}</label>
       <SelectInput id={id} options={[emptyOption, ...installerOptions]} {...inputProps} />
-    </div>
-  )
-}
-
-interface TextFieldProps {
-  readonly label: string
-  readonly isRequired?: boolean
-  readonly error: string | null
-  readonly inputProps: UseFormRegisterReturn
-}
-
-function TextField({ label, isRequired = false, error, inputProps }: TextFieldProps): React.JSX.Element {
-  const id = useId()
-  const errorId = `${id}-error`
-  const hasError = error !== null
-  return (
-    <div>
-      <label htmlFor={id}>
-        {label}
-        {isRequired && <span aria-hidden="true"> ({messages.required()})</span>}
-      </label>
-      <TextInput
-        id={id}
-        mono
-        invalid={hasError}
-        aria-required={isRequired}
-        aria-describedby={hasError ? errorId : undefined}
-        {...inputProps}
-      />
-      {hasError && (
-        <small id={errorId} role="alert">
-          {error}
-        </small>
-      )}
     </div>
   )
 }

@@ -30,7 +30,6 @@ export const messages = {
   /** For example: `Flux HelmRelease team-a, 12 settings`. */
   importSummary: (sourceTitle: string, settingCountText: string) => t`${sourceTitle}, ${settingCountText}`,
   versionLabel: () => t`Running version`,
-  required: () => t`required`,
   versionHelp: () => t`The CHART column shows the running version:`,
   invalidVersionError: (oldest: string, newest: string) =>
     t`Enter the running version, such as ${newest}.0. The wizard supports ${oldest} to ${newest}.`,

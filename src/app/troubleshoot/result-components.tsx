@@ -1,7 +1,6 @@
-import { useEffect, useId, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { Excerpt, SeenSymptom } from '../../diagnosis/index.ts'
 import { Button, joinClassNames } from '../../ui/Button.tsx'
-import { TextInput } from '../../ui/Field.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Panel } from '../../ui/Panel.tsx'
@@ -11,6 +10,7 @@ import { messages } from './messages.ts'
 import { Prose } from '../../ui/Prose.tsx'
 import { openRecovery } from '../base/routing/recovery.ts'
 import { t } from '../../i18n/index.ts'
+import { StackedTextField } from '../base/components/StackedTextField.tsx'
 
 // Small components that the result pages of Troubleshoot share.
 
@@ -94,7 +94,6 @@ const unknownNamePatterns = { name: /\bNAME\b/, namespace: /\bNAMESPACE\b/ } as 
 
 /** Asks for names that commands need and that neither the open file nor the text contains. */
 export function NameFields({ commands }: { readonly commands: readonly string[] }): React.JSX.Element | null {
-  const id = useId()
   const enteredNames = useDiagnosisState((state) => state.enteredNames)
   const isNeededByCommand = (key: keyof typeof unknownNamePatterns): boolean =>
     commands.some((command) => unknownNamePatterns[key].test(command))
@@ -106,15 +105,12 @@ export function NameFields({ commands }: { readonly commands: readonly string[] 
   return (
     <div className={styles['names']}>
       {shownFieldKeys.map((key) => (
-        <div key={key}>
-          <label htmlFor={`${id}-${key}`}>{messages[key]()}</label>
-          <TextInput
-            id={`${id}-${key}`}
-            mono
-            value={enteredNames[key] ?? ''}
-            onChange={({ target }) => setEnteredNames({ [key]: target.value.trim() })}
-          />
-        </div>
+        <StackedTextField
+          key={key}
+          label={messages[key]()}
+          value={enteredNames[key] ?? ''}
+          onChange={({ target }) => setEnteredNames({ [key]: target.value.trim() })}
+        />
       ))}
     </div>
   )
