@@ -9,6 +9,7 @@ import { type HostCheck, buildClusterObjectCheck } from './check.ts'
 import { listGrants, isPermissionGranted, readRbacRuleList } from './rbac-grants.ts'
 import { t } from '../../../i18n/index.ts'
 import { parseDnsLabel } from '../../text/formats/names.ts'
+import { addAccountToCheckId } from '../topology/cloud-use.ts'
 
 // The control plane watches every namespace to which it exports a kubeconfig, for all kinds that it syncs.
 // Without a Role there, it never becomes ready. Source: getLocalCacheOptions in loft-sh/vcluster 0.36.1.
@@ -19,7 +20,7 @@ type RbacRule = {
   readonly verbs: readonly string[]
 }
 
-/** Another namespace than that of the release, with the first setting that names it. */
+/** A namespace for a kubeconfig, with the setting that names it. */
 interface ExportTarget {
   readonly path: Path
   readonly namespace: string
@@ -49,18 +50,24 @@ const basicResources = [
 /** The chart's Role covers these groups, but nothing in them is synced. A user's Role may lack them. */
 const unsyncedGroups = new Set(['apps', 'coordination.k8s.io', 'events.k8s.io'])
 
-function listExportTargets(values: JsonObject, release: Release): readonly ExportTarget[] {
+export function listExportNamespaces(values: JsonObject): readonly ExportTarget[] {
   const listPath = ['exportKubeConfig', 'additionalSecrets']
   const paths = [
     ['exportKubeConfig', 'secret', 'namespace'],
     ...read.list(values, listPath).map((_, index) => [...listPath, String(index), 'namespace']),
   ]
+  // Another rule reports an invalid name.
+  return paths
+    .map((path) => ({ path, namespace: read.string(values, path) }))
+    .filter(({ namespace }) => parseDnsLabel(namespace).ok)
+}
+
+/** Lists each namespace once, except that of the release. */
+function listExportTargets(values: JsonObject, release: Release): readonly ExportTarget[] {
   const targets = new Map<string, ExportTarget>()
-  for (const path of paths) {
-    const namespace = read.string(values, path)
-    // Another rule reports an invalid name.
-    const isOtherNamespace = parseDnsLabel(namespace).ok && namespace !== release.namespace
-    if (isOtherNamespace && !targets.has(namespace)) targets.set(namespace, { path, namespace })
+  for (const { path, namespace } of listExportNamespaces(values)) {
+    if (namespace !== release.namespace && !targets.has(namespace))
+      targets.set(namespace, { path, namespace })
   }
   return [...targets.values()]
 }
@@ -145,8 +152,8 @@ function buildRoleCheck(
   const user = `system:serviceaccount:${release.namespace}:${account}`
   const resourceCount = rules.flatMap(({ resources }) => resources).length
   return {
-    // A further synced kind needs a wider Role, so it ends the confirmation.
-    id: `export-role/${namespace}/${release.namespace}/${resourceCount}`,
+    // A further synced kind needs a wider Role, and another account a new binding. Both end the confirmation.
+    id: addAccountToCheckId(`export-role/${namespace}/${release.namespace}/${resourceCount}`, account),
     requiredObject: { kind: 'Software', namespace: null, name: 'export-role' },
     title: t`The control plane has a Role in ${namespace}`,
     command: formatCommandText('kubectl auth can-i', ['--list'], ['--as', user], ['--namespace', namespace]),

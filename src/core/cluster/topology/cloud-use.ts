@@ -156,3 +156,10 @@ export function getControlPlaneAccountName(values: JsonObject, releaseName: stri
   const customName = read.scalarAsString(values, splitDottedPath('controlPlane.advanced.serviceAccount.name'))
   return customName || `vc-${releaseName}`
 }
+
+/** No valid name is longer, and a draft limits the length of an ID. */
+const maxAccountLength = 253
+
+/** For a check whose confirmation holds only for one service account. */
+export const addAccountToCheckId = (id: string, account: string): string =>
+  `${id}/${account.slice(0, maxAccountLength)}`

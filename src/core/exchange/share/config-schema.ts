@@ -7,6 +7,7 @@ import { platformSchema, readStoredHost } from './host-schema.ts'
 import { completeNotSecretMarks } from '../../cluster/secrets/stored-marks.ts'
 import { fromStoredConfig } from './stored-keys.ts'
 import { draftValuesLimits, draftValuesSchema, linkValuesLimits, linkValuesSchema } from './values-schema.ts'
+import { migrateCheckIds } from '../../cluster/assumptions/check-ids.ts'
 
 // Validates configurations that come from outside the program: shared links, and drafts in the browser's
 // storage. All sizes are limited, because a link may come from a stranger. The keys are stored, so they
@@ -243,7 +244,7 @@ export function readConfig(value: unknown): Config | null {
   if (!success) return null
   const config = fromStoredConfig({ ...draft, host: readStoredHost(draft.host) })
   // The "Not a secret" marks of older drafts do not say which part of a text they are for.
-  return completeNotSecretMarks(config)
+  return completeNotSecretMarks(migrateCheckIds(config))
 }
 
 /**
