@@ -2,6 +2,10 @@ import { expect, test } from 'vitest'
 import { runbookCase } from '../../operate/runbook/runbook-case.fixture.ts'
 import { buildRunbook } from '../../operate/runbook/runbook.ts'
 import type { JsonObject } from '../text/json.ts'
+import { type Config, defaultConfig } from '../config.ts'
+import { applyPatch } from '../apply.ts'
+import { readConfig } from '../exchange/share/config-schema.ts'
+import { toStoredConfig } from '../exchange/share/stored-keys.ts'
 
 const exportKubeConfig = { additionalSecrets: [{ name: 'a', namespace: 'argocd' }] }
 const controlPlane = {
@@ -24,22 +28,56 @@ test.each<[string, JsonObject]>([
   expect((await viewOf(overrides, ids)).findings).not.toContainEqual(expect.objectContaining({ rule }))
 })
 
-test('the fix widens its own Role for a further synced kind, and grants no subresource', async () => {
-  const fixManifests = async (overrides: JsonObject) => {
-    const { findings } = await viewOf({ exportKubeConfig, ...overrides })
-    const edit = findings.find(({ rule }) => rule === 'export-secret-access')?.fix?.patch.edits?.[0]
-    return (edit as { value: string }).value
-  }
-  const manifests = await fixManifests({
-    experimental: { deploy: { host: { manifestsTemplate: await fixManifests({}) } } },
-    sync: { toHost: { ingresses: { enabled: true } } },
-  })
-  expect(manifests.match(/^kind: .*|ingresses|pods\/\w+/gm)).toEqual([
-    'kind: Role',
-    'ingresses',
-    'kind: RoleBinding',
-  ])
+const reopen = (config: Config) => readConfig(toStoredConfig(config)) as Config
+const withAccount = (name: string) => ({
+  exportKubeConfig,
+  controlPlane: { advanced: { serviceAccount: { name } } },
 })
+
+test.each([
+  { renamed: 'default account', overrides: { exportKubeConfig }, patch: { overrides: withAccount('b') } },
+  { renamed: 'own account', overrides: withAccount('a'), patch: { overrides: withAccount('b') } },
+  { renamed: 'release', overrides: { exportKubeConfig }, patch: { release: { name: 'b' } } },
+])('a Role confirmed in 1.8.0 stays so until the $renamed is renamed', async ({ overrides, patch }) => {
+  const listRulesOf = async (config: Config) =>
+    (await runbookCase('0.36', config)).view.findings.map(({ rule }) => rule)
+  const opened = reopen(
+    applyPatch(defaultConfig, {
+      chart: '0.36',
+      release: { name: 'shop', namespace: 'team' },
+      overrides,
+      confirmedChecks: ['export-role/argocd/team/13'],
+    }),
+  )
+  expect(await listRulesOf(opened)).not.toContain('export-secret-access')
+  expect(reopen(opened)).toEqual(opened)
+  expect(await listRulesOf(reopen(applyPatch(opened, patch)))).toContain('export-secret-access')
+})
+
+const roleName = 'vc-{{ .Release.Name }}-v-{{ .Release.Namespace }}-kubeconfig'
+
+test.each([roleName, 'vc-{{ .Release.Name }}-kubeconfig'])(
+  'the fix widens its Role %s for a further synced kind, and grants no subresource',
+  async (name) => {
+    const fixManifests = async (overrides: JsonObject) => {
+      const { findings } = await viewOf({ exportKubeConfig, ...overrides })
+      const edit = findings.find(({ rule }) => rule === 'export-secret-access')?.fix?.patch.edits?.[0]
+      return (edit as { value: string }).value
+    }
+    const manifests = await fixManifests({
+      experimental: {
+        deploy: { host: { manifestsTemplate: (await fixManifests({})).replaceAll(roleName, name) } },
+      },
+      sync: { toHost: { ingresses: { enabled: true } } },
+    })
+    expect(manifests.match(/vc-.*-kubeconfig/g)).toEqual([name, name, name])
+    expect(manifests.match(/^kind: .*|ingresses|pods\/\w+/gm)).toEqual([
+      'kind: Role',
+      'ingresses',
+      'kind: RoleBinding',
+    ])
+  },
+)
 
 test('with a mirror, the runbook starts no pod from another registry', async () => {
   const backingStore = { etcd: { deploy: { enabled: true } } }

@@ -119,6 +119,7 @@ export const ruleIds = [
   'etcd-size-small',
   'etcd-statefulset-disabled',
   'etcd-upgrade-36',
+  'export-namespace-sync',
   'export-secret-access',
   'export-secret-conflict',
   'export-secret-name',

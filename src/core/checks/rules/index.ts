@@ -30,6 +30,7 @@ import { certificatesNotRenewedRule, versionDefectRule } from './distro/defects.
 import { featureGatedFieldsRule } from './values/feature-gated-fields.ts'
 import { dnsForwardingRules } from './dns/dns-forwarding.ts'
 import { existingObjectRules } from './manifests/existing-objects.ts'
+import { exportNamespaceSyncRule } from './isolation/export-namespace.ts'
 import { exportSecretNameRule } from './access/export-names.ts'
 import { exportedKubeconfigRules } from './access/exported-kubeconfig.ts'
 import { ingressAndRouteRules } from './access/exposure.ts'
@@ -188,6 +189,7 @@ export const rules: readonly Rule[] = [
   etcdDisruptionBudgetMissingRule,
   ...deployedEtcdReplicaRules,
   ...existingObjectRules,
+  exportNamespaceSyncRule,
   exportSecretNameRule,
   ...exportedKubeconfigRules,
   ...exportedTokenRules,

@@ -243,22 +243,28 @@ function checkKubeconfigSecretAccess({
   }))
 }
 
+/** Releases of the same name can export to one namespace. The suffix avoids the Role that Install offers. */
+const exportRoleName = 'vc-{{ .Release.Name }}-v-{{ .Release.Namespace }}-kubeconfig'
+/** Written up to 1.8.0. Such a Role keeps its name, because the roleRef of its binding cannot change. */
+const oldExportRoleName = 'vc-{{ .Release.Name }}-kubeconfig'
+
 function buildExportRoleEdit(values: JsonObject, missingRole: MissingExportRole): Edit {
   const customAccountName = read.string(values, serviceAccountNamePath)
-  const { role, binding } = formatExportRole(missingRole, {
-    name: 'vc-{{ .Release.Name }}-kubeconfig',
-    account: customAccountName === '' ? 'vc-{{ .Release.Name }}' : JSON.stringify(customAccountName),
-    accountNamespace: '{{ .Release.Namespace }}',
-  })
+  const formatWithName = (name: string) =>
+    formatExportRole(missingRole, {
+      name,
+      account: customAccountName === '' ? 'vc-{{ .Release.Name }}' : JSON.stringify(customAccountName),
+      accountNamespace: '{{ .Release.Namespace }}',
+    })
+  const manifests = read.string(values, valuePaths.hostManifestsTemplate).split(/^---$/m)
   // This fix may have added the Role before, for fewer kinds.
-  const head = role.slice(0, role.indexOf('\nrules:') + 1)
-  const oldRole = read
-    .string(values, valuePaths.hostManifestsTemplate)
-    .split(/^---$/m)
-    .find((text) => text.includes(head))
-  return oldRole === undefined
-    ? buildAddHostManifestEdit(values, `${role}---\n${binding}`)
-    : buildManifestReplacementEdit(values, oldRole, role)
+  for (const { role } of [exportRoleName, oldExportRoleName].map(formatWithName)) {
+    const head = role.slice(0, role.indexOf('\nrules:') + 1)
+    const oldRole = manifests.find((text) => text.includes(head))
+    if (oldRole !== undefined) return buildManifestReplacementEdit(values, oldRole, role)
+  }
+  const { role, binding } = formatWithName(exportRoleName)
+  return buildAddHostManifestEdit(values, `${role}---\n${binding}`)
 }
 
 function rbacExample(rbac: JsonObject, otherOverrides: JsonObject = {}): RuleExample {

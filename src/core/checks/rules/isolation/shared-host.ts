@@ -358,7 +358,7 @@ function listLimitKinds(context: RuleContext): readonly string[] {
   return kinds
 }
 
-function findMultiNamespaceFeaturePath(values: JsonObject): Path | undefined {
+export function findMultiNamespaceFeaturePath(values: JsonObject): Path | undefined {
   return multiNamespaceFeaturePaths.find((featurePath) => read.isTrue(values, [...featurePath, 'enabled']))
 }
 

@@ -33,9 +33,20 @@ export const gitChartTagRule: Rule = {
   why: 'The chart uses its version as the image tag, and only a published chart has the version of its release.',
   docs: ['loft-sh/vcluster chart/Chart.yaml@v0.36.1'],
   check(context) {
-    if (!getGitChart(context) || read.string(context.values, controlPlaneTagPath) !== '') return []
-    const message = t`In vCluster's Git repository, the chart has the version 0.0.1, which becomes the image tag. Set the tag.`
+    const gitChart = getGitChart(context)
+    if (!gitChart || read.string(context.values, controlPlaneTagPath) !== '') return []
+    // Without a release tag, the folder name `chart` may be the only evidence.
+    const message =
+      gitChart === 'release'
+        ? t`In vCluster's Git repository, the chart has the version 0.0.1, which becomes the image tag. Set the tag.`
+        : t`If this chart comes from vCluster's Git repository or a fork of it, its version 0.0.1 becomes the image tag. In that case, set the tag.`
     return [{ paths: [controlPlaneTagPath], message, ...offerTagOfChart(context, fix.toConfirm) }]
   },
-  examples: { bad: [{ cluster: { tool: 'argo-cd', gitChart: 'release' } }], good: [{}] },
+  examples: {
+    bad: [
+      { cluster: { tool: 'argo-cd', gitChart: 'release' } },
+      { cluster: { tool: 'argo-cd', gitChart: 'unknown' } },
+    ],
+    good: [{}],
+  },
 }
