@@ -39,3 +39,7 @@ export function describeEngineLimit(error: { readonly message: string }): string
   if (!isBeyondOurEngine(error)) return null
   return t`The wizard cannot render the chart: ${error.message}. Check the values with "helm template".`
 }
+
+export function describeRenderFailure(error: { readonly message: string }): string {
+  return describeEngineLimit(error) ?? t`The chart rejects these values: ${error.message}`
+}

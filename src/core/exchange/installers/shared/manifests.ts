@@ -13,7 +13,7 @@ import {
 } from './manual-install.ts'
 import { type DownloadFormat, type DownloadFile, type DownloadInput, type DownloadResult } from './target.ts'
 import { listInstallWarnings } from './install-warnings.ts'
-import { describeEngineLimit } from '../../../text/go/helm-error.ts'
+import { describeRenderFailure } from '../../../text/go/helm-error.ts'
 
 // The three download formats that contain the rendered objects instead of a Helm release: all objects in one
 // file, one file per object, and a kustomization. Translated titles are getters, because the language is not
@@ -69,7 +69,7 @@ function buildDownloadIfRendered(
   if (rejection)
     return {
       ok: false,
-      message: describeEngineLimit(rejection) ?? t`The chart rejects these values: ${rejection.message}`,
+      message: describeRenderFailure(rejection),
     }
 
   const manifests: RenderedManifest[] = []
