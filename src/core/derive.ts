@@ -208,7 +208,7 @@ function groupFindings(
   const { findings: activeFindings, questions: openQuestions } = replaceFindingsWithQuestions(
     unmutedFindings,
     cluster,
-    config.confirmedChecks,
+    config,
   )
   return {
     activeFindings,

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { DerivedView } from '../../core/index.ts'
+import { type DerivedView, isCheckConfirmed } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { Group, LabelledRow } from '../../ui/Group.tsx'
@@ -74,7 +74,7 @@ interface ConfirmationSelectProps {
 }
 
 function ConfirmationSelect({ requirementId, inputId }: ConfirmationSelectProps): React.JSX.Element {
-  const isConfirmed = useWizard(({ config }) => config.confirmedChecks.includes(requirementId))
+  const isConfirmed = useWizard(({ config }) => isCheckConfirmed(config, requirementId))
   const notCheckedOption = { value: '', label: messages.notChecked() }
   const confirmedOption = { value: 'yes', label: messages.confirmed() }
   return (

@@ -8,6 +8,7 @@ import styles from './InstallSteps.module.css'
 import { describeNeedForBash } from '../base/export/ShellCommands.tsx'
 import { Prose } from '../../ui/Prose.tsx'
 import { addConfirmedCheck, removeConfirmedCheck, needsConfirmation } from '../base/form/confirmed-checks.ts'
+import { isCheckConfirmed } from '../../core/index.ts'
 
 // The checklist on the Install step. It lists the requirements for the host cluster, each with a command that
 // checks it.
@@ -116,7 +117,7 @@ function getRequirementStatus(row: ChecklistRow, { view, config }: WizardState):
   if (row.isPerCluster) return 'each'
   const isKnownToBeMissing = view.hostCheckResults.some(({ id, isMet }) => id === row.id && isMet === false)
   if (isKnownToBeMissing) return 'missing'
-  return config.confirmedChecks.includes(row.id) ? 'confirmed' : 'open'
+  return isCheckConfirmed(config, row.id) ? 'confirmed' : 'open'
 }
 
 /** A collapsed section with the commands that add what the host cluster lacks, such as a StorageClass. */

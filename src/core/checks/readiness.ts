@@ -5,6 +5,7 @@ import type { DerivedView } from '../derive-values.ts'
 import type { RuleId } from './engine/rule-ids.ts'
 import type { Finding } from './engine/rule.ts'
 import { isBeyondOurEngine } from '../text/go/helm-error.ts'
+import { isCheckConfirmed } from '../cluster/assumptions/confirm.ts'
 
 // Sums up a configuration in a few words, such as "Ready" or "2 warnings", so that all parts of the page show
 // the same.
@@ -258,7 +259,7 @@ function summariseHostChecks(view: DerivedView, config: Config): ReadinessSummar
   }
   const hasUnconfirmedCheck = hostCheckResults.some(({ id, isMet }) => {
     const needsConfirmation = isMet === null
-    return needsConfirmation && !config.confirmedChecks.includes(id)
+    return needsConfirmation && !isCheckConfirmed(config, id)
   })
   const hasUnansweredQuestions = view.openQuestions.length > 0
   const hasUncheckedLimits = view.findings.some(({ rule }) => rule === 'namespace-limits-not-checked')

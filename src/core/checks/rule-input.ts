@@ -15,6 +15,7 @@ import { isReleaseNameAssumed, resolvePurpose, resolveDeploymentMode } from '../
 import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../text/values/scalar-spelling.ts'
 import { memoizePerObject } from '../text/memoize-per-object.ts'
 import { listObjectsOfManifests } from '../cluster/topology/workloads.ts'
+import { isCheckConfirmed } from '../cluster/assumptions/confirm.ts'
 
 // Prepares the input of the rules, which check a config for faults: its values, its rendered objects and
 // facts about its environment.
@@ -85,7 +86,7 @@ export function buildRuleInput(
     overrides: renderedConfig.minimalOverrides,
     overridesAsWritten: config.overrides,
     release: config.release,
-    confirmedRequirementIds: config.confirmedChecks,
+    isCheckConfirmed: (checkId) => isCheckConfirmed(config, checkId),
     // `intent` is the stored name of the purpose.
     cluster: { ...config.cluster, intent: purpose },
     assumedInputs: listAssumedInputs(config, purpose, environment),

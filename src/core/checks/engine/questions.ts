@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { StatedClusterFacts, OptionalFactId } from '../../config.ts'
+import type { StatedClusterFacts, OptionalFactId, Config } from '../../config.ts'
 import type { Finding } from './rule.ts'
 
 // Some findings depend on a fact about the host cluster, such as its number of nodes. While that fact is
@@ -17,6 +17,11 @@ const questionFacts: readonly OptionalFactId[] = ['platform', 'nodes', 'zones', 
 
 /** Returns the ID under which the config stores the answer "not sure" to the question about a fact. */
 export const getNotSureAnswerId = (fact: OptionalFactId): string => `unsure/${fact}`
+
+const hasAnsweredNotSure = (
+  { confirmedChecks }: Pick<Config, 'confirmedChecks'>,
+  fact: OptionalFactId,
+): boolean => confirmedChecks.includes(getNotSureAnswerId(fact))
 
 /** Answers all questions with "not sure". Used where nobody can be asked, as on the command line. */
 export const notSureAnswersToAllQuestions: readonly string[] = questionFacts.map(getNotSureAnswerId)
@@ -56,7 +61,7 @@ export interface FindingsAndQuestions {
 export function replaceFindingsWithQuestions(
   allFindings: readonly Finding[],
   statedFacts: StatedClusterFacts,
-  storedAnswerIds: readonly string[],
+  config: Pick<Config, 'confirmedChecks'>,
 ): FindingsAndQuestions {
   const shownFindings: Finding[] = []
   const findingsAwaitingAnswer: Finding[] = []
@@ -65,7 +70,7 @@ export function replaceFindingsWithQuestions(
     const dependsOnUnknownFact = missingFact !== undefined && statedFacts[missingFact] === null
     if (!dependsOnUnknownFact) {
       shownFindings.push(finding)
-    } else if (storedAnswerIds.includes(getNotSureAnswerId(missingFact))) {
+    } else if (hasAnsweredNotSure(config, missingFact)) {
       shownFindings.push({ ...finding, severity: 'info' })
     } else {
       findingsAwaitingAnswer.push(finding)

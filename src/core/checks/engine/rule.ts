@@ -278,8 +278,8 @@ export interface RuleInput {
   readonly deploymentMode?: DeploymentMode
   /** Facts about the host cluster, parsed from kubectl output. */
   readonly host?: HostFacts
-  /** The requirements on the host cluster that the user has confirmed. */
-  readonly confirmedRequirementIds?: readonly string[]
+  /** Whether the user has confirmed a requirement on the host cluster. */
+  readonly isCheckConfirmed?: (checkId: string) => boolean
   /** The requirements that the host cluster does not meet, according to the facts in `host`. */
   readonly unmetHostRequirements?: readonly RequiredHostObject[]
   /** The default model of the pods and nodes, if the caller has built it. It has no outage yet. */

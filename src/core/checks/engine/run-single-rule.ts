@@ -60,11 +60,8 @@ export function runSingleRule(rule: Rule, context: RuleContext): readonly Findin
   })
 }
 
-function isConfirmed(
-  { clearedByCheckId }: RawFinding,
-  { confirmedRequirementIds = [] }: RuleContext,
-): boolean {
-  return clearedByCheckId !== undefined && confirmedRequirementIds.includes(clearedByCheckId)
+function isConfirmed({ clearedByCheckId }: RawFinding, { isCheckConfirmed }: RuleContext): boolean {
+  return clearedByCheckId !== undefined && isCheckConfirmed?.(clearedByCheckId) === true
 }
 
 function resolveStops(finding: RawFinding, rule: Rule, context: RuleContext): RawFinding['stops'] {

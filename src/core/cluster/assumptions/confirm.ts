@@ -35,3 +35,9 @@ export function buildInstallerPatch(config: Config, installerId: InstallerId): C
   const previous = { ...runningRelease, installer: buildDefaultInstaller(installerId, config.release) }
   return buildConfirmingPatch(config, ['installer'], { cluster: { tool: installerId, previous } })
 }
+
+/** Whether the user has ticked off a requirement on the host cluster, or another row of Install. */
+export const isCheckConfirmed = (
+  { confirmedChecks }: Pick<Config, 'confirmedChecks'>,
+  checkId: string,
+): boolean => confirmedChecks.includes(checkId)

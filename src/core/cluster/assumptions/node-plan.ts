@@ -20,6 +20,14 @@ export function buildAcceptedShortageId(currentCount: number, neededCount: numbe
   return `${acceptedShortagePrefix}${currentCount}/${neededCount}`
 }
 
+export function isNodeShortageAccepted(
+  { confirmedChecks }: StoredDecisions,
+  currentCount: number,
+  neededCount: number,
+): boolean {
+  return confirmedChecks.includes(buildAcceptedShortageId(currentCount, neededCount))
+}
+
 /** Accepts that some pods wait until more nodes join. Changes no setting. */
 export function acceptNodeShortage(
   config: StoredDecisions,

@@ -1,7 +1,7 @@
 import type { Manifest } from '../../chart/render/chart.ts'
 import type { Config } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { buildAcceptedShortageId } from '../assumptions/node-plan.ts'
+import { isNodeShortageAccepted } from '../assumptions/node-plan.ts'
 import { predictFailureOutcome } from './failure.ts'
 import { noFailure } from './losses.ts'
 import { buildInstallationModel, type InstallationModel } from './installation.ts'
@@ -67,7 +67,7 @@ export function findNodeShortage(
     isAssumed: isShortageAssumed(installation),
     canApiStart,
     canApiSurviveNodeFailure: canApiSurviveFailure('node', installation, pods),
-    isAccepted: canBeAccepted && hasUserAcceptedShortage(config, existingNodeCount, maxReplicaCount),
+    isAccepted: canBeAccepted && isNodeShortageAccepted(config, existingNodeCount, maxReplicaCount),
   }
 }
 
@@ -83,14 +83,4 @@ function canAllPodsRun(nodeCount: number, config: ShortageConfig, renderedChart:
 function isApiUpWithoutFailure(installation: InstallationModel, pods: readonly Pod[]): boolean {
   const { api } = predictFailureOutcome(installation, noFailure, pods)
   return api.state !== 'down'
-}
-
-function hasUserAcceptedShortage(
-  config: ShortageConfig,
-  existingNodeCount: number,
-  neededNodeCount: number,
-): boolean {
-  const acceptanceId = buildAcceptedShortageId(existingNodeCount, neededNodeCount)
-  // `confirmedChecks` also stores the ID of each shortage that the user has accepted.
-  return config.confirmedChecks.includes(acceptanceId)
 }

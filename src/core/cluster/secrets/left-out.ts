@@ -21,6 +21,9 @@ export const omittedSettingTodoText = 'a value that the address lacks'
  */
 export const unreliableComparisonMarker = 'running-values-partial'
 
+export const hasIncompleteRunningValues = ({ cluster, confirmedChecks }: Config): boolean =>
+  cluster.previous !== null && confirmedChecks.includes(unreliableComparisonMarker)
+
 /** Matches the comment that `buildPartlyOmittedComment` writes, on one or two lines. */
 const incompleteCommentPattern =
   /^# Incomplete: the address lacks a part of(?:\r?\n#)? (?<dottedPath>[\w.-]{1,200})\r?$/gm
@@ -62,9 +65,8 @@ export function listOmittedSettings(valuesText: string, overrides: JsonObject): 
  * incomplete.
  */
 export function isChangeImpactUnknown(config: Config): boolean {
-  const { cluster, confirmedChecks, text: valuesText, overrides } = config
+  const { cluster, text: valuesText, overrides } = config
   const hasRunningRelease = cluster.previous !== null
   if (!hasRunningRelease) return false
-  const arePreviousValuesIncomplete = confirmedChecks.includes(unreliableComparisonMarker)
-  return arePreviousValuesIncomplete || listOmittedSettings(valuesText, overrides).length > 0
+  return hasIncompleteRunningValues(config) || listOmittedSettings(valuesText, overrides).length > 0
 }

@@ -1,6 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import { separatePossibleSecrets } from '../../cluster/secrets/safe-values/possible-secrets.ts'
-import { listOmittedSettings, unreliableComparisonMarker } from '../../cluster/secrets/left-out.ts'
+import {
+  listOmittedSettings,
+  unreliableComparisonMarker,
+  hasIncompleteRunningValues,
+} from '../../cluster/secrets/left-out.ts'
 import { isKnownSetting } from '../../cluster/secrets/safe-values/places.ts'
 import type { Config } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
@@ -161,10 +165,9 @@ function markComparisonAsUnreliable(config: Config): Config {
  */
 export function findStillOmittedContent(config: Config): OmittedContent | null {
   const settings = listOmittedSettings(config.text, config.overrides).map(({ path }) => path.join('.'))
-  const isComparisonUnreliable =
-    config.cluster.previous !== null && config.confirmedChecks.includes(unreliableComparisonMarker)
   // The marker does not say which side of the comparison lacks values. We always name the running values.
-  if (isComparisonUnreliable) return normalizeOmittedContent({ settings, parts: [runningValuesPart] })
+  if (hasIncompleteRunningValues(config))
+    return normalizeOmittedContent({ settings, parts: [runningValuesPart] })
   if (settings.length > 0) return normalizeOmittedContent({ settings, parts: [] })
   return null
 }

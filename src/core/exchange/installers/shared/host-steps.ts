@@ -5,6 +5,7 @@ import { formatCommandText } from '../../../text/shell/command.ts'
 import { buildShellScript, type Shell } from '../../../text/shell/script.ts'
 import { buildBasicClusterCheck, isPlainStorageClassCheck, buildChecklistRow } from './check-host.ts'
 import { type InstallStep, createInstallStep } from './install-step.ts'
+import { isCheckConfirmed } from '../../../cluster/assumptions/confirm.ts'
 
 // The first two steps of an installation: checking the host cluster, and creating the objects that must exist
 // before the first pod starts. A host check is one thing that the host cluster must have, such as a storage
@@ -151,7 +152,7 @@ function passesOnlyAfterPreparation(check: HostCheck, requirements: HostRequirem
 export function buildPrepareSteps(requirements: HostRequirements, shell: Shell): readonly InstallStep[] {
   const { manualHostChecks, config } = requirements
   const openChecks = manualHostChecks.filter(
-    (check) => passesOnlyAfterPreparation(check, requirements) && !config.confirmedChecks.includes(check.id),
+    (check) => passesOnlyAfterPreparation(check, requirements) && !isCheckConfirmed(config, check.id),
   )
   if (openChecks.length === 0) return []
 
