@@ -41,6 +41,7 @@ test.each([
   ['gold', 'csi.trident.netapp.io', { backendType: 'ontap-san' }, 'ssd', true],
   ['gold', 'csi.trident.netapp.io', null, 'ssd', false],
   ['a', 'fss.csi.oraclecloud.com', null, 'net-file', false],
+  ['a', 'filestorage.csi.scaleway.com', null, 'net-file', false],
   ['a', 'cluster.local/nfs-provisioner', null, 'net-file', false],
   ['a', 'block.csi.vastdata.com', null, 'net-block', true],
   ['a', 'example.com/store', { bucket: 'b' }, 'object', false],

@@ -118,9 +118,11 @@ export function findStorageDriver(provisioner: string): StorageDriver | null {
   if (/\b(?:block|rbd|iscsi|nvmeof)\b/.test(name)) return { provides: 'net-block' }
   // An operator may put its namespace or the name of a backend first.
   const row = driversByName.get(name.slice(name.indexOf('.') + 1))
-  if (row) return row
+  // At a cloud, that word may name another product instead, as in `filestorage.csi.scaleway.com`.
+  if (row && row.provides !== 'cloud-disk') return row
   const hintedKind = findHintedKind(name)
   if (hintedKind === 'net-file' || hintedKind === 'object') return { provides: hintedKind }
+  if (row) return row
   // The word "local" alone proves nothing: charts name any provisioner `cluster.local/RELEASE`.
   if (/local-path|hostpath|rawfile|lvm/.test(name)) return { provides: 'local' }
   // Drivers of shared file systems are usually named after them, as in `upfs.csi.example.com`.

@@ -16,6 +16,9 @@ interface Container {
   readonly imagePath?: Path
 }
 
+/** Matches vCluster's own images, also in a mirror. Source: Dockerfile.release, which has no USER. */
+const vclusterImagePattern = /(?:^|\/)loft-sh\/vcluster(?:-oss|-pro)?$/
+
 const suggestedUserId = 12345
 const controlPlanePath = valuePaths.controlPlaneStatefulSet
 
@@ -44,6 +47,13 @@ export const nonRootRule: Rule = {
       securityExample({ podSecurityContext: { ...nonRoot, runAsUser: 1000 } }),
       securityExample({ podSecurityContext: nonRoot, containerSecurityContext: { runAsUser: 1000 } }),
       etcdExample(nonRoot),
+      {
+        ...ruleExample.statefulSet({
+          image: { repository: 'loft-sh/vcluster-oss' },
+          security: { containerSecurityContext: { ...nonRoot, runAsUser: null } },
+        }),
+        cluster: { platform: 'gke' },
+      },
     ],
     good: [
       securityExample({ containerSecurityContext: { ...nonRoot, runAsUser: 1000 } }),
@@ -117,5 +127,6 @@ function runsAsRootByDefault({ values, cluster, catalog }: RuleContext, { imageP
   )
   if (!imagePath || cluster.platform === 'openshift' || (cluster.platform === null && hasNoUser)) return false
   const repositoryPath = [...imagePath, 'repository']
-  return read.string(values, repositoryPath) === read.string(catalog.defaults, repositoryPath)
+  const repository = read.string(values, repositoryPath)
+  return repository === read.string(catalog.defaults, repositoryPath) || vclusterImagePattern.test(repository)
 }
