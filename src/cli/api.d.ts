@@ -508,5 +508,10 @@ export declare function diagnose(
   text: string,
   options?: WithInstaller &
     WithCharts &
-    WithTeam & { readonly values?: Values; readonly name?: string; readonly namespace?: string },
+    WithTeam &
+    Pick<Release, 'chart'> & {
+      readonly values?: Values
+      readonly name?: string
+      readonly namespace?: string
+    },
 ): Promise<Diagnosis>

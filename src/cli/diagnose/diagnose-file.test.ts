@@ -202,3 +202,12 @@ test.each([
   expect(await answer(true)).toContain(`(${rule}): `)
   expect(await answer(false)).not.toContain('policy of your file')
 })
+
+test.each([
+  { chart: '0.36.0', isAffected: true },
+  { chart: '0.36.1', isAffected: false },
+])('--chart $chart decides whether a defect can be the cause', async ({ chart, isAffected }) => {
+  const text = 'Pod "a-x-b-x-c" is invalid: status.qosClass: Invalid value: "BestEffort": field is immutable'
+  const { out } = await tryRun(['diagnose', '--chart', chart], { '-': text })
+  expect(out.includes('Upgrade vCluster to')).toBe(isAffected)
+})

@@ -26,6 +26,7 @@ import { collectStderrLines, type OperationIo, type WithStderrLines } from './st
 import { readPathOrText, getInputName } from '../input/read-input.ts'
 import { printRemarksAndGetRelease } from '../input/print-remarks.ts'
 import { createSettingLookup } from './setting-lookup.ts'
+import { assertNotChartPath, loadChartOption } from '../input/charts.ts'
 
 // The work behind `diagnose`, shared by the command, the library and the MCP server. It reads the pasted
 // output, and optionally a values file and host facts, which narrow down the cause.
@@ -34,6 +35,12 @@ export const diagnoseOptions = {
   file: {
     ...valuesOptions.file,
     help: 'values file, HelmRelease, Application or other file that "convert" reads; several are merged like in Helm. It rules out causes, and shows the setting behind the error and the installer',
+  },
+  chart: {
+    type: 'string',
+    argument: 'VERSION',
+    help: 'chart version of the release',
+    defaultDescription: 'from the file, else from the text',
   },
   charts: valuesOptions.charts,
   name: {
@@ -78,6 +85,10 @@ export function runDiagnosis(
 
 async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<DiagnosisReport> {
   const teamFile = await loadTeamFile(io, request, request.file?.[0])
+  // The repair commands install a published chart, so the user's own would be replaced.
+  assertNotChartPath(request.chart)
+  // An unknown version is an error even without a values file.
+  if (request.chart !== undefined) await loadChartOption(io, request.chart)
   const loadedRelease = await loadReleaseFromValuesFiles(request, io)
   const pastedFile = await readPathOrText(io, request.text)
   if (pastedFile.encoding === null) throw new UsageError(`${pastedFile.name} is not a text file`)
@@ -131,17 +142,21 @@ function buildDiagnosisInput(
     // An empty name or namespace is left out, so that the pasted text can supply it.
     release: { ...(name && { name }), ...(namespace && { namespace }) },
     installer: chooseInstaller(request.installer, null),
+    chartVersion: request.chart,
   }
   // There are no values if the user gave no file, or if a file is invalid.
   if (!loadedRelease?.importResult.ok) return inputWithoutValues
 
   const { chart, importResult } = loadedRelease
   const { values, exactChartVersion, wrapperKey } = importResult
+  // `--chart 0.36` does not contradict a file with 0.36.0, which says more.
+  const usesFileVersion = request.chart === undefined || exactChartVersion?.startsWith(`${request.chart}.`)
+  const chartVersion = usesFileVersion ? (exactChartVersion ?? undefined) : request.chart
   return {
     ...inputWithoutValues,
     values,
     // The version of a wrapper chart says nothing about vCluster.
-    ...(exactChartVersion && wrapperKey === undefined && { chartVersion: exactChartVersion }),
+    chartVersion: wrapperKey === undefined ? chartVersion : undefined,
     installer: resolveInstallerDetails(request, importResult),
     valuesAnalysis: renderAsNewInstallation(chart, values),
     buildRunbook: createRunbookBuilder(chart, values),
