@@ -63,6 +63,9 @@ const leadingDashPattern = /^[–—]/
 const listAssignmentPattern = /^[^=]*=\{/
 /** Matches a shell variable such as `${ip}`. */
 const bracedVariablePattern = /(?<upToClosingBrace>\$\{\w+)\}/g
+/** Matches the placeholder for what a script appends under a condition: `${--wait}` or `${$FLAGS}`. */
+const conditionalArgumentsPattern = /^\$\{(?<words>-[^}]*|\$\w[^}]*)\}$/
+
 const maxShownVariableLength = 120
 
 /** Parses the words after the program's name. `--a=b` is the same as `--a b`, and `-nteam` as `-n team`. */
@@ -158,6 +161,14 @@ function escapeVariableBracesInList(text: string): string {
 
 /** Creates the note for a shell variable among the arguments, such as `${FLAGS}`. */
 export function createUnknownArgumentsNote(variable: string): ImportNote {
+  const words = conditionalArgumentsPattern
+    .exec(variable)
+    ?.groups?.['words']?.slice(0, maxShownVariableLength)
+  if (words !== undefined) {
+    return createMissingValuesNote(
+      t`The script adds "${words}" only under a condition, so this is left out. It may change the values.`,
+    )
+  }
   const shownVariable = variable.slice(0, maxShownVariableLength)
   return createMissingValuesNote(
     t`The arguments in ${shownVariable} are only known when the command runs. They may change the values.`,

@@ -93,7 +93,7 @@ test.each([
 
 test.each([
   [`${install} $EXTRA`, '${EXTRA} are only known'],
-  [`A=(a)\n[ -n "$B" ] && A+=(--expose)\nvcluster create "\${A[@]}"`, '--expose'],
+  [`A=(a)\n[ -n "$B" ] && A+=(--expose)\nvcluster create "\${A[@]}"`, 'adds "--expose"'],
   [`${install}\n  ${set}`, 'backslash'],
   [`envsubst < v.tpl | ${install} -f -`, 'the file v.tpl'],
   [`${install} -f a.yaml -f b.yaml`, 'a.yaml, b.yaml'],
