@@ -160,6 +160,7 @@ const layers: readonly {
       'core/cluster/needs',
       'core/chart/catalog',
       'core/chart/facts',
+      'core/chart/legacy',
       'core/chart/generators',
     ],
     packages: [],

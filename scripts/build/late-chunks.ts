@@ -22,6 +22,8 @@ const form = {
 const rules = {
   templates: /src\/core\/chart\/render\/templates\/index\.ts$/,
   objects: /src\/core\/checks\/(kubernetes\/validate|startup-validation\/index)\.ts$/,
+  // The search and the import need this table too, and must not wait for the rules.
+  'old-keys': /src\/core\/chart\/legacy\//,
   // Four parts of about the same size, by the first letter of the topic's folder.
   'rules-a': /src\/core\/checks\/rules\/[a-d][\w-]*\//,
   'rules-e': /src\/core\/checks\/rules\/[e-l][\w-]*\//,

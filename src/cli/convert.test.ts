@@ -124,3 +124,14 @@ it('names a chart that rejects a setting which those around it have', async () =
   const { err } = await convert(['f'], { f: 'sync: {toHost: {volumeSnapshots: {enabled: true}}}\n' })
   expect(err).toContain(', except 0.36, have all')
 })
+
+test('values with old keys keep the distribution and the store of their current keys', async () => {
+  const files = {
+    'v.yaml':
+      'vcluster: {image: a/b}\nsyncer: {replicas: 1}\ncontrolPlane: {distro: {k8s: {enabled: true}}}\n',
+  }
+  const { code, out } = await convert(['v.yaml', '--chart', '0.24'], files)
+  expect(code).toBe(0)
+  expect(out).not.toMatch(/k3s|etcd|OrderedReady/)
+  expect((await convert(['v.yaml', '--distro', 'k3s'], files)).err).toContain('These values enable k8s')
+})

@@ -2,12 +2,12 @@ import { t } from '../../i18n/index.ts'
 import type { Catalog } from '../../core/chart/catalog/catalog.ts'
 import type { KnownSettingsTree } from '../../core/chart/catalog/lifetimes.ts'
 import { isObject, type JsonObject, type Path } from '../../core/text/json.ts'
-import { getAtPath, setAtPath } from '../../core/text/values/tree.ts'
+import { getAtPath, setAtPath, read } from '../../core/text/values/tree.ts'
 import { findKnownSettingNode } from '../versions/minors.ts'
 import { convertSyncerFlags } from './convert-flags.ts'
 import { convertLegacyRow, noteQuotedFalse } from './convert-row.ts'
 import { type ConversionDraft, type LegacyNote, startConversionDraft } from './draft.ts'
-import { isLegacySettingPath, speciallyConvertedLegacyKeys } from './legacy-format.ts'
+import { isLegacySettingPath, speciallyConvertedLegacyKeys, findEnabledDistro } from './legacy-format.ts'
 import { removeLegacyDefaults } from './remove-defaults.ts'
 import type { LegacyRow, LegacyDistro } from '../../core/chart/legacy/row.ts'
 import { legacyKeyMappings } from '../../core/chart/legacy/rows.ts'
@@ -39,13 +39,18 @@ export function convertWholeLegacyFile(
   const draft = startConversionDraft(targetDistro, targetCatalog, knownSettings)
   const legacyValues = removeLegacyDefaults(normalizeSwitches(writtenValues, draft), draft)
   draft.writeValue(['controlPlane', 'distro', draft.distro, 'enabled'], true)
-  keepOldPodManagementPolicy(draft)
+  // Such values were written for a current chart, so the defaults of the old one never applied.
+  const isForCurrentChart = findEnabledDistro(writtenValues) !== undefined
+  if (!isForCurrentChart) keepOldPodManagementPolicy(draft)
   const rows = legacyKeyMappings.filter(({ distros }) => !distros || distros.includes(legacyDistro))
   convertKnownKeys(legacyValues, rows, draft)
   // The old charts for k8s and eks deployed etcd unless it was embedded. Current charts need a setting for
   // that.
   const hadDeployedEtcd =
-    draft.distro === 'k8s' && getAtPath(legacyValues, ['embeddedEtcd', 'enabled']) !== true
+    draft.distro === 'k8s' &&
+    getAtPath(legacyValues, ['embeddedEtcd', 'enabled']) !== true &&
+    !enablesCurrentStore(writtenValues) &&
+    (!isForCurrentChart || Object.hasOwn(writtenValues, 'etcd'))
   if (hadDeployedEtcd) draft.writeValue(['controlPlane', 'backingStore', 'etcd', 'deploy', 'enabled'], true)
   keepOrDropOtherKeys(legacyValues, rows, draft, knownSettings)
   return { values: draft.getValues(), notes: draft.notes }
@@ -110,6 +115,12 @@ function listSwitchKeys(): readonly string[] {
     'proxy.metricsServer.pods.enabled',
   ]
   return [...keysInRows.filter((key) => switchKeyPattern.test(key)), ...switchesReadInThisFile]
+}
+
+function enablesCurrentStore(values: JsonObject): boolean {
+  return ['etcd', 'database']
+    .flatMap((kind) => Object.values(read.object(values, ['controlPlane', 'backingStore', kind])))
+    .some((store) => read.isTrue(store, ['enabled']))
 }
 
 function keepOldPodManagementPolicy(draft: ConversionDraft): void {

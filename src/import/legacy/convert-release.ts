@@ -11,7 +11,7 @@ import { existsInMinor, findKnownSettingNode } from '../versions/minors.ts'
 import { createImportFailure, type ImportFailure } from '../result.ts'
 import { convertWholeLegacyFile } from './convert-legacy.ts'
 import type { LegacyNote } from './draft.ts'
-import { listPossibleDistros } from './legacy-format.ts'
+import { listPossibleDistros, findEnabledDistro } from './legacy-format.ts'
 import type { LegacyDistro } from '../../core/chart/legacy/row.ts'
 
 /** Converts values for a chart before 0.20 to overrides of a current one. */
@@ -25,6 +25,13 @@ export async function convertLegacyRelease(
   const [distro] = possibleDistros
   const isDistroAmbiguous = distro === undefined || possibleDistros.length > 1
   if (isDistroAmbiguous) return createAmbiguousDistroFailure(possibleDistros)
+  const enabledDistro = findEnabledDistro(release.values) ?? distro
+  if (enabledDistro !== distro) {
+    return createImportFailure(
+      'unrecognised',
+      t`These values enable ${enabledDistro}, so they cannot be converted for ${distro}.`,
+    )
+  }
   const targetMinor =
     hints.requestedMinor ?? hints.minorInText ?? findNewestMinorWithDistro(distro, hints.knownSettings)
   const catalog = await loadCatalog(targetMinor)

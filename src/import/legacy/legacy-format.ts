@@ -58,12 +58,19 @@ export function isLegacyChart({ name, version }: Pick<FoundRelease['chart'], 'na
  * decide it.
  */
 export function listPossibleDistros(values: JsonObject, chartName: string | null): readonly LegacyDistro[] {
-  const distroInName = findDistroInChartName(chartName)
-  if (distroInName) return [distroInName]
+  const statedDistro = findEnabledDistro(values) ?? findDistroInChartName(chartName)
+  if (statedDistro) return [statedDistro]
   const matchingDistros = listDistrosMatchingValues(values)
   // The chart without a distribution in its name was that of k3s.
   const hasK3sChartName = chartWithoutDistroPattern.test(chartName ?? '')
   return hasK3sChartName && matchingDistros.includes('k3s') ? ['k3s'] : matchingDistros
+}
+
+/** Finds the distribution that values enable in the current format, even if they also have old keys. */
+export function findEnabledDistro(values: JsonObject): LegacyDistro | undefined {
+  return allDistros.find(
+    (distro) => getAtPath(values, ['controlPlane', 'distro', distro, 'enabled']) === true,
+  )
 }
 
 /** Turns `a.b.c` into `a`, `a.b` and `a.b.c`. */

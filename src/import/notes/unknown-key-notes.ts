@@ -5,11 +5,13 @@ import { compareMinors, formatChartVersion } from '../../core/text/formats/minor
 import type { Json, JsonObject, Path } from '../../core/text/json.ts'
 import { formatPath, getAtPath } from '../../core/text/values/tree.ts'
 import { type SettingKey, walkSettingKeys } from '../../core/text/values/walk-setting-keys.ts'
-import { isLegacySettingPath } from '../legacy/legacy-format.ts'
+import { isLegacySettingPath, findEnabledDistro } from '../legacy/legacy-format.ts'
 import { existsInMinor, findKnownSettingNode } from '../versions/minors.ts'
 import type { ImportNote } from '../result.ts'
-import { findCurrentPathForLegacyKey, detectValuesFormat } from '../versions/values-format.ts'
+import { detectValuesFormat } from '../versions/values-format.ts'
 import { loadListedChart } from '../../core/chart/releases/load-listed.ts'
+import { describeRenamedSettings, listRenamedSettings } from '../../core/chart/legacy/renamed-settings.ts'
+import { legacyKeyRenames } from '../../core/chart/legacy/rows.ts'
 
 // Explains the "unknown" keys of imported values, which are the keys that the target chart does not have.
 // Such a key belongs to another chart version, comes from the legacy format before 0.20, or is a typo.
@@ -49,32 +51,33 @@ export async function listUnknownKeyNotes(
       notes.push({ kind: 'unknown', path: [], message: t`There are more unknown keys than listed here.` })
       break
     }
-    const message = explainUnknownKey(key, getAtPath(values, key.path) ?? null, chart)
+    const legacyMessage = explainRenamedLegacyKey(key, values, chart)
+    const message = legacyMessage ?? explainUnknownKey(key, getAtPath(values, key.path) ?? null, chart)
     const note: ImportNote = { kind: 'unknown', path: key.path, message }
     // A "stray" legacy key is one that was left behind in values that otherwise have the current format. The
     // command line reports such a key, while it leaves other unknown keys to the rules.
-    const isStrayLegacyKey = isCurrentFormat && isRenamedLegacyKey(key, chart)
+    const isStrayLegacyKey = isCurrentFormat && legacyMessage !== null
     notes.push(isStrayLegacyKey ? { ...note, isAboutLegacyKey: true } : note)
   }
   return notes
 }
 
-/**
- * Checks whether a key exists only in the legacy format, and the chart has its setting under another path.
- */
-function isRenamedLegacyKey(key: SettingKey, chart: TargetChart): boolean {
-  return !key.settingInAnyMinor && findReplacementPath(key.path, chart) !== null
-}
-
-/**
- * Returns the path that replaces a legacy key in the chart, or null if there is none or the key is not a
- * legacy one.
- */
-function findReplacementPath(path: Path, { minor, knownSettings }: TargetChart): Path | null {
-  if (!isLegacySettingPath(path)) return null
-  const existsInChart = (newPath: Path): boolean =>
-    existsInMinor(findKnownSettingNode(knownSettings, newPath), minor)
-  return findCurrentPathForLegacyKey(path, existsInChart)
+/** Returns null unless a key exists only in the legacy format, and the chart has its settings elsewhere. */
+function explainRenamedLegacyKey(
+  key: SettingKey,
+  values: JsonObject,
+  { minor, knownSettings }: TargetChart,
+): string | null {
+  if (key.settingInAnyMinor) return null
+  const settings = listRenamedSettings(values, key.path, {
+    distro: findEnabledDistro(values) ?? 'k8s',
+    hasSetting: (path) => existsInMinor(findKnownSettingNode(knownSettings, path), minor),
+  })
+  if (settings.length === 0) return null
+  const isSection = settings.some(({ oldPath }) => oldPath.length > key.path.length)
+  if (isSection) return `${t`This is the format before 0.20.`} ${describeRenamedSettings(settings)}`
+  const newNames = settings.map(({ newPath }) => formatPath(newPath)).join(', ')
+  return t`This is the format before 0.20; the setting is now ${newNames}.`
 }
 
 /** Returns the first and the last minor version with the key; undefined if no version since 0.20 has it. */
@@ -130,9 +133,8 @@ function findNewestChildSetting(
 
 /** Explains a key that no chart version since 0.20 has. */
 function explainTypoOrLegacyKey(key: SettingKey, chart: TargetChart): string {
-  const replacementPath = findReplacementPath(key.path, chart)
-  if (replacementPath)
-    return t`This is the format before 0.20; the setting is now ${formatPath(replacementPath)}.`
+  const isOldSection = legacyKeyRenames.some(({ from }) => from.startsWith(`${formatPath(key.path)}.`))
+  if (isOldSection) return t`This is the format before 0.20.`
   const similarName = findSimilarSiblingName(key, chart.minor)
   if (similarName !== null) {
     const suggestion = t`Did you mean "${similarName}"?`

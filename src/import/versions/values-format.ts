@@ -3,11 +3,9 @@ import type { KnownSettingsTree } from '../../core/chart/catalog/lifetimes.ts'
 import { findChildForSegment } from '../../core/text/values/pattern-tree.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../core/text/json.ts'
 import { isLegacySettingPath } from '../legacy/legacy-format.ts'
-import { legacyKeyRenames } from '../../core/chart/legacy/rows.ts'
 
 // vCluster 0.20 changed the format of its values completely. This file detects whether values have the legacy
-// format from before 0.20 or the current one, and finds where a legacy key has moved. `knownSettings` is
-// always the tree of all settings since 0.20.
+// format from before 0.20 or the current one. `knownSettings` is always the tree of all settings since 0.20.
 
 export type ValuesFormat =
   | 'empty'
@@ -91,38 +89,4 @@ function isKnownTopLevelEntry(key: string, value: Json, knownSettings: KnownSett
     const currentChild = currentSetting ? findChildForSegment(currentSetting, childKey) : null
     return Boolean(currentChild) || isLegacySettingPath([key, childKey])
   })
-}
-
-/**
- * Returns the current path of a legacy key, or of the map that now contains its settings. Only paths that
- * `isKnownPath` accepts count. If there are several, a path that ends with the same name as the legacy path
- * wins.
- */
-export function findCurrentPathForLegacyKey(
-  legacyPath: Path,
-  isKnownPath: (path: Path) => boolean,
-): Path | null {
-  const currentPaths = listRenamedPaths(legacyPath).filter(isKnownPath)
-  const lowerCaseName = legacyPath.at(-1)?.toLowerCase()
-  const pathWithSameName = currentPaths.find((path) => path.at(-1)?.toLowerCase() === lowerCaseName)
-  return pathWithSameName ?? currentPaths[0] ?? null
-}
-
-/**
- * Lists the current paths for a legacy path. The new path of a map is derived from its settings:
- * `syncer.storage.size` became `….volumeClaim.size`, so `syncer.storage` is now `….volumeClaim`.
- */
-function listRenamedPaths(legacyPath: Path): readonly Path[] {
-  const dottedLegacyPath = legacyPath.join('.')
-  const renamedPaths: Path[] = []
-  for (const { from, to } of legacyKeyRenames) {
-    const isAtOrBelowPath = from === dottedLegacyPath || from.startsWith(`${dottedLegacyPath}.`)
-    if (!isAtOrBelowPath) continue
-    // For the example above, the suffix is `.size`.
-    const suffix = from.slice(dottedLegacyPath.length)
-    if (!to.endsWith(suffix)) continue
-    const dottedCurrentPath = to.slice(0, to.length - suffix.length)
-    renamedPaths.push(dottedCurrentPath.split('.'))
-  }
-  return renamedPaths
 }

@@ -5,6 +5,7 @@ import type { JsonObject, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import { findLegacyMove } from './legacy-moves.ts'
 
 // vCluster 0.20 changed the format of the values completely. This rule recognizes settings in the older
 // format.
@@ -74,12 +75,19 @@ export const legacyValuesFormatRule: Rule = {
       { overrides: { syncer: { extraArgs: ['--tls-san=a.example.com'] } } },
       { overrides: { enableHA: true } },
       { overrides: { sync: { nodes: { enabled: true, syncAllNodes: true } } } },
+      {
+        overrides: {
+          syncer: { resources: { limits: { memory: '3Gi' } } },
+          sync: { toHost: { ingresses: { enabled: true } } },
+        },
+      },
     ],
     good: [ruleExample.controlPlane({ proxy: { extraSANs: ['a.example.com'] } })],
   },
 }
 
-function checkLegacySettings({ overrides, catalog, schemaRejections }: RuleContext): readonly RawFinding[] {
+function checkLegacySettings(context: RuleContext): readonly RawFinding[] {
+  const { overrides, catalog, schemaRejections } = context
   const isWholeFileLegacy = !hasCurrentFormatSetting(overrides, catalog)
   // The advice to convert suits only a file that is old as a whole. In a current file, an old nested key is
   // left to the rule for unknown keys.
@@ -94,6 +102,8 @@ function checkLegacySettings({ overrides, catalog, schemaRejections }: RuleConte
     ? t`Settings in the format before 0.20: ${settingNames}. Convert the whole file with "vcluster-wizard convert", or import it.`
     : t`Settings in the format before 0.20: ${settingNames}. Replace them with current ones.`
   const findingPaths = dottedPaths.map(splitDottedPath)
+  const move = isWholeFileLegacy ? null : findLegacyMove(context, findingPaths)
+  if (move) return [{ ...move, paths: findingPaths, message: `${message} ${move.message}` }]
 
   // A single old key may just be a mistake in a current file.
   const needsConversion = isWholeFileLegacy && dottedPaths.length > 1

@@ -23,9 +23,10 @@ import {
 import { ruleExample } from '../../engine/example.ts'
 import type { Rule, RawFinding, RuleContext, SchemaRejection, Fix } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { findDisabledMoveTarget } from '../../engine/switched-sections.ts'
+import { findDisabledMoveTarget, listLeafPaths } from '../../engine/switched-sections.ts'
 import { findVersionsWithSetting, buildLaterSettingFinding } from '../distro/later-settings.ts'
 import { tryFitEditsToSchema } from '../../engine/schema-valid-edits.ts'
+import { findLegacyMove } from './legacy-moves.ts'
 
 // These rules report values that the schema of the chart rejects: unknown keys and wrong types. Most of the
 // code looks for the best fix, such as correcting a typo or moving a setting to its new path.
@@ -68,6 +69,7 @@ export const schemaRules: readonly Rule[] = [
           ...ruleExample.policies({ networkPolicy: { outgoingConnections: { platform: true } } }),
         },
         ruleExample.controlPlane({ backingStore: { deployedEtcd: { enabled: true } } }),
+        { overrides: { nodeSelector: { pool: 'system' } } },
       ],
       good: [ruleExample.statefulSet({ labels: { team: 'a' } })],
     },
@@ -137,13 +139,27 @@ function reportUnknownKey(
   if (isOnlyInLaterCharts) return buildLaterSettingFinding(context, otherVersions)
 
   const unknownKey = { path, otherVersions, knownOverrides }
-  const movedFinding = reportMovedSetting(context, unknownKey)
+  const movedFinding = reportLegacySetting(context, unknownKey) ?? reportMovedSetting(context, unknownKey)
   if (movedFinding) return movedFinding
 
   const finding = { paths: [path], message: rejection.message, fix: removeFix }
   const renameFix = buildTypoFix(context, unknownKey)
   if (renameFix) return { ...finding, fix: renameFix, alternatives: [removeFix] }
   return reportMisnamedStore(context, unknownKey) ?? finding
+}
+
+function reportLegacySetting(context: RuleContext, { path, otherVersions }: UnknownKey): RawFinding | null {
+  const legacyMove = otherVersions ? null : findLegacyMove(context, [path])
+  if (!legacyMove) return null
+  // A section such as `sync.ingresses` only has to move down a level, unless a key in it was renamed too.
+  const [newPath] = findSettingMove(context.overrides, path, context.catalog)?.newPaths ?? []
+  if (newPath) {
+    const leafPaths = listLeafPaths(getAtPath(context.overrides, path), newPath)
+    if (!legacyMove.fix || leafPaths.every((leafPath) => supportsSetting(context.catalog, leafPath)))
+      return null
+  }
+  const finding = { paths: [path], message: legacyMove.message, fix: buildRemoveFix(path) }
+  return legacyMove.fix ? { ...finding, fix: legacyMove.fix, alternatives: [finding.fix] } : finding
 }
 
 /** The words by which people name each backing store, in any order. The first match counts. */
