@@ -11,8 +11,8 @@ import { read } from '../../core/text/values/tree.ts'
  */
 const denialPattern = new RegExp(
   [
-    // The control plane's account starts with `vc-`, but `vc-workload-` is that of the workloads.
-    /User \\*"system:serviceaccount:(?<accountNamespace>[\w-]{1,63}):vc-(?!workload-)[\w.-]{1,253}\\*"/,
+    // The control plane's account can have any name, but `vc-workload-` is that of the workloads.
+    /User \\*"system:serviceaccount:(?<accountNamespace>[\w-]{1,63}):(?!vc-workload-)[\w.-]{1,253}\\*"/,
     /cannot (?<verb>\w{1,20}) resource \\*"(?<resource>[\w./-]{1,253})\\*"/,
     /in API group \\*"(?<apiGroup>[\w.-]{0,253})\\*"/,
     /(?:at the cluster scope|in the namespace \\*"(?<objectNamespace>[\w-]{1,63}))/,

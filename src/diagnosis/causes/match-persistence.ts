@@ -71,6 +71,9 @@ export function keepRelevantMatches(
   const backupFaultLineIndices = new Set(
     matches.filter(isBackupFault).flatMap(({ lineIndices }) => lineIndices),
   )
+  const deniedSyncLineIndices = new Set(
+    matches.find(({ symptom }) => symptom.id === 'sync-rights')?.lineIndices,
+  )
   // A harmless symptom with an `escalation` can still become a fault, so it is not always harmless.
   const alwaysHarmlessPatterns = symptoms
     .filter(({ rankedAs, escalation }) => rankedAs === 'harmless' && !escalation)
@@ -81,6 +84,8 @@ export function keepRelevantMatches(
     // line, so the line counts only for backup faults.
     const isExplainedByBackup = backupFaultLineIndices.has(lineIndex) && !isBackupFault(match)
     if (isExplainedByBackup) return false
+    // A right that the control plane lacks says nothing about the user's account.
+    if (match.symptom.id === 'account-cannot-create' && deniedSyncLineIndices.has(lineIndex)) return false
     if (isEarlierErrorToIgnore(lineIndex, matches, output)) return false
     const line = lines[lineIndex] ?? ''
     return !alwaysHarmlessPatterns.some((pattern) => pattern.test(line))

@@ -165,7 +165,7 @@ function addFromCommands(output: ParsedOutput, addCluster: AddCluster): void {
 
     if (tool === 'kubectl' && verb === 'logs' && namedObject.name !== undefined) {
       const firstLogLines = output.allLines.slice(start, start + searchedLogLineCount)
-      const isControlPlaneLog = firstLogLines.some((line) => line.includes('"component": "vcluster"'))
+      const isControlPlaneLog = firstLogLines.some((line) => /"component": ?"vcluster"/.test(line))
       if (isControlPlaneLog) addCluster(stripPodSuffix(namedObject.name), namespace)
     }
   }

@@ -24,7 +24,7 @@ const lineFormats: readonly SourcePattern[] = [
   {
     logSource: 'platform',
     pattern: combineAlternatives([
-      /"component": "loft"/,
+      /"component": ?"loft"/,
       // These are messages about the quotas of vCluster Platform.
       /project (?:virtualcluster|space|node)\w* limit of/,
       /quota\.loft\.sh/,
@@ -33,7 +33,7 @@ const lineFormats: readonly SourcePattern[] = [
   },
   {
     logSource: 'syncer',
-    pattern: /"component": "vcluster".*"controller": "|\b\w+-syncer\b|Error syncing(?::| to )/,
+    pattern: /"component": ?"vcluster".*"controller": ?"|\b\w+-syncer\b|Error syncing(?::| to )/,
   },
   {
     logSource: 'etcd',
@@ -45,7 +45,7 @@ const lineFormats: readonly SourcePattern[] = [
       /"msg":"[^"]*raft/,
     ]),
   },
-  { logSource: 'control-plane', pattern: /"component": "vcluster"/ },
+  { logSource: 'control-plane', pattern: /"component": ?"vcluster"/ },
   {
     logSource: 'kubeadm',
     pattern: combineAlternatives([

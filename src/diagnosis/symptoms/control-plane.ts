@@ -320,7 +320,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'This version of vCluster has a bug',
-        supportingPatterns: [/loft-sh\/vcluster(?:-pro)?[/@]|"component": "vcluster"/],
+        supportingPatterns: [/loft-sh\/vcluster(?:-pro)?[/@]|"component": ?"vcluster"/],
         checkCommand: buildSyncerLogCommand('--previous --tail=50'),
         outputIfConfirmed: 'The log ends with "goroutine" and a list of functions.',
         warningText: 'Do not go back by more than a patch release: the data may already have a newer format.',

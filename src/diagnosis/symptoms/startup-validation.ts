@@ -10,7 +10,7 @@ import type { Symptom } from './symptom.ts'
 const writtenByCliPattern = /merge values: /
 
 /** Matches the signs that the control plane wrote a message, and not the vCluster CLI. */
-const writtenByControlPlanePattern = /parsing config bytes|"component": "vcluster"/
+const writtenByControlPlanePattern = /parsing config bytes|"component": ?"vcluster"/
 
 /**
  * Source: the code of vCluster.

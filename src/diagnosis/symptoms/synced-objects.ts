@@ -14,6 +14,10 @@ const virtualClusterRejectsSyncPattern = /Error syncing: (?:sync: )?(?:patch|upd
 const hostRejectsSyncPattern =
   /SyncError\s.*Error syncing( to (physical|host) cluster)?: (?!(?:sync: )?(?:patch|update|create) virtual )/
 
+/** Matches a duplicate label key in a pod template, in an affinity term, or in the event of a controller. */
+const unsyncedLabelKeyPattern =
+  /(?:template\.spec\.|Affinity\.|Error creating: ).{1,400}exists in both matchLabelKeys/
+
 /**
  * Source: the code, issue tracker and manual of vCluster.
  * @checked 2026-12-23
@@ -40,6 +44,38 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
             editsValuesFile: true,
           },
         ],
+      },
+    ],
+  },
+  // Source: vcluster issues 3668 and 3684.
+  {
+    id: 'label-key-twice',
+    rankedAs: 'rejected-object',
+    alsoOccursWithoutVcluster: true,
+    patterns: [/exists in both matchLabelKeys and labelSelector/],
+    meaning: 'Kubernetes rejects a pod that has the same key in matchLabelKeys and in labelSelector.',
+    causes: [
+      {
+        title:
+          'From Kubernetes 1.34, the virtual cluster adds the key to the selector before the pod is synced',
+        supportingPatterns: [/topologySpreadConstraints\[/],
+        excludingPatterns: [unsyncedLabelKeyPattern],
+        lintRuleId: 'spread-label-keys-synced',
+        checkCommand: wrapInVclusterConnect('kubectl get --raw=/version'),
+        outputIfConfirmed: 'The server has version 1.34 or later.',
+        steps: [
+          {
+            text: 'Remove matchLabelKeys from topologySpreadConstraints of the workload. For CoreDNS, they are in controlPlane.coredns.deployment.',
+          },
+        ],
+      },
+      {
+        title: 'The pod was submitted with the key in both places',
+        supportingPatterns: [unsyncedLabelKeyPattern],
+        excludingPatterns: [/Error syncing|-x-[\w-]{1,63}" is invalid/],
+        checkCommand: 'kubectl get events --field-selector=type=Warning --all-namespaces',
+        outputIfConfirmed: 'No event with this message has the reason SyncError.',
+        steps: [{ text: 'Remove the key from labelSelector, and keep it in matchLabelKeys.' }],
       },
     ],
   },

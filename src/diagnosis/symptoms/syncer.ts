@@ -25,6 +25,13 @@ const kubernetesServiceInvalidPattern = /Service \\?"kubernetes\\?" is invalid/
 const controlPlaneForbiddenPattern =
   /is forbidden: User "system:serviceaccount:[^:"]+:vc-[^"]+" cannot (\w+) resource "([^"]+)"/
 
+/**
+ * In the control plane's log, a denied watch is its own, whatever its account is called. The exceptions are
+ * the components of Kubernetes, which write to the same log.
+ */
+const deniedWatchPattern =
+  /failed to list \S+ \S+ is forbidden: User "(?!system:(?!serviceaccount:(?!kube-system:)))[^"]+" cannot list/
+
 /** Matches the annotation vcluster.loft.sh/service-cidr, in which vCluster stores the Service range. */
 const storedRangePattern = 'service-cidr'
 
@@ -291,7 +298,11 @@ export const syncerSymptoms: readonly Symptom[] = [
   {
     id: 'sync-rights',
     rankedAs: 'feature-failure',
-    patterns: [controlPlaneForbiddenPattern],
+    patterns: [
+      controlPlaneForbiddenPattern,
+      new RegExp(`"component": ?"vcluster".{1,600}${deniedWatchPattern.source}`),
+      new RegExp(`${deniedWatchPattern.source}.{1,600}"component": ?"vcluster"`),
+    ],
     meaning: 'The control plane lacks a right on the host cluster, so it cannot sync this kind of object.',
     causes: [
       changedRoleCause,

@@ -140,6 +140,7 @@ import { customCommandRule } from './distro/custom-command.ts'
 import { exportedTokenRules } from './access/exported-token.ts'
 import { nonRootRule } from './pods/non-root.ts'
 import { hostLimitRules } from './host-cluster/host-limits.ts'
+import { spreadLabelKeysRule } from './scheduling/spread-label-keys.ts'
 
 /**
  * Lists all built-in rules. A rule is one check of a vCluster configuration. The order does not matter,
@@ -281,6 +282,7 @@ export const rules: readonly Rule[] = [
   slowStartRule,
   ...snapshotRules,
   ...spreadConstraintRules,
+  spreadLabelKeysRule,
   spreadDuplicateRule,
   invalidSpreadFieldsRule,
   spreadZonalVolumesRule,
