@@ -24,6 +24,7 @@ import { detectValuesFormat } from './versions/values-format.ts'
 import { type SubchartValues, findVclusterSubchartValues, readEnclosedValues } from './subchart-values.ts'
 import { isNewerThanRules, resolveVersion } from '../core/chart/releases/resolve-version.ts'
 import { buildValuesShape } from '../core/chart/catalog/values-shape.ts'
+import { splitNumberedLines } from '../core/text/values/positions.ts'
 
 // The main function of the import. It works in three steps:
 // 1. Repair the pasted text, and find a release in it.
@@ -158,7 +159,7 @@ function isLineInValues({ valuesOrigin }: FoundRelease, lineNumber: number): boo
   if (valuesOrigin === null) return false
   const linesBeforeValues = valuesOrigin.lineOffset
   if (lineNumber <= linesBeforeValues) return false
-  const valuesLineCount = valuesOrigin.text.split('\n').length
+  const valuesLineCount = splitNumberedLines(valuesOrigin.text).length
   return lineNumber <= linesBeforeValues + valuesLineCount
 }
 

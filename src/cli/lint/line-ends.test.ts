@@ -37,3 +37,16 @@ test.each([
   expect(files['r/v.yaml']).toBe(text.replaceAll('\n', '\r\n'))
   expect(out).not.toContain('line-ends-damaged')
 })
+
+test.each([
+  { path: 'r/v.yaml', text: `${values}# vcluster-wizard: accept store-shared: unused\nunknown: 1\n` },
+  { path: 'r/v.yaml', text: `${values}a: [\nb: 1\n` },
+  { path: 'r', text: `kind: Namespace\n---\n${release}  values:\n    unknown: 1\n` },
+])('lint $path reports the same lines with CR as with LF', async ({ path, text }) => {
+  const lint = (lineEnd: string) =>
+    tryRun(['lint', path], {
+      'r/v.yaml': text.replaceAll('\n', lineEnd),
+      'r/kustomization.yaml': 'resources: [v.yaml]',
+    })
+  expect(await lint('\r')).toEqual(await lint('\n'))
+})

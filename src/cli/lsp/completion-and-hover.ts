@@ -1,4 +1,4 @@
-import { loadKnownSettingsTree, loadLifetimeLookup } from '../../core/index.ts'
+import { loadKnownSettingsTree, loadLifetimeLookup, splitNumberedLines } from '../../core/index.ts'
 import {
   type Completion,
   listCompletions,
@@ -68,7 +68,7 @@ async function loadValuesAtCursor(
 
   // `block.text` has blank lines in place of the lines outside the values, so its line numbers are those of
   // the document.
-  const earlierLines = block.text.split('\n').slice(0, cursor.line)
+  const earlierLines = splitNumberedLines(block.text).slice(0, cursor.line)
   const lineStartOffset = earlierLines.reduce((sum, line) => sum + line.length + 1, 0)
   const column = Math.max(0, cursor.character - block.indent)
   const cursorOffset = Math.min(lineStartOffset + column, block.text.length)

@@ -23,6 +23,7 @@ import { listCompletionsInDocument, describeHoveredSetting } from './completion-
 import { toEditorRange } from './diagnostics.ts'
 import { DocumentLinter, toRelativeFilePath, type EditorValuesDocument } from './document-linter.ts'
 import { listEditorQuickFixes } from './quick-fixes.ts'
+import { splitNumberedLines } from '../../core/index.ts'
 
 // The language server. It lints each open file after every change, and offers completion, hover and quick
 // fixes.
@@ -168,6 +169,6 @@ function isIndentationForced({ textDocument }: ClientCapabilities): boolean {
 }
 
 function getIndentation(text: string, lineIndex: number): string {
-  const line = text.split('\n')[lineIndex] ?? ''
+  const line = splitNumberedLines(text)[lineIndex] ?? ''
   return leadingSpacesPattern.exec(line)?.[0] ?? ''
 }

@@ -30,7 +30,7 @@ export const isKubernetesObject = (text: string): boolean => /^(?:apiVersion|kin
  */
 export function findValuesBlock(text: string, lineIndex: number): ValuesBlock | null {
   if (!isKubernetesObject(text)) return { text, indent: 0 }
-  const lines = text.split(/\r?\n/)
+  const lines = text.split(/\r\n?|\n/)
   const keyLineIndex = findEnclosingValuesKey(lines, lineIndex)
   return keyLineIndex === null ? null : extractBlock(lines, keyLineIndex)
 }

@@ -6,6 +6,7 @@ import { readNonEmptyText } from '../found-release.ts'
 import { isVclusterChart } from '../vcluster-chart-name.ts'
 import { findNestedSettingsPath } from '../objects/stray-values.ts'
 import { createImportFailure, type ImportFailure } from '../result.ts'
+import { splitNumberedLines } from '../../core/text/values/positions.ts'
 
 // Builds the error messages for texts in which the import finds no vCluster values.
 
@@ -100,7 +101,7 @@ function explainMissingSeparator(documents: readonly SourceDocument[]): ImportFa
 /** Returns the lines that start with `apiVersion:`, counted from 1 in the whole text. */
 function listApiVersionLineNumbers({ text, linesBefore }: SourceDocument): readonly number[] {
   const lineNumbers: number[] = []
-  for (const [index, line] of text.split('\n').entries()) {
+  for (const [index, line] of splitNumberedLines(text).entries()) {
     if (line.startsWith('apiVersion:')) lineNumbers.push(linesBefore + index + 1)
   }
   return lineNumbers

@@ -5,6 +5,7 @@ import { parseChartMinor } from './minors.ts'
 import { createCautionNote } from '../result.ts'
 import { expandShellVariables, fillCiTemplateVariables } from '../shell/shell-words.ts'
 import { createVariableLookupByLine } from '../shell/variables.ts'
+import { splitNumberedLines } from '../../core/text/values/positions.ts'
 
 // Finds a usable chart version for a release whose version is a placeholder of a shell, pipeline or template.
 
@@ -37,7 +38,7 @@ export function applyDefaultChartVersion(release: FoundRelease): FoundRelease {
 
 /** Replaces a tag such as `${{ env.VERSION }}` with the value that the same file gives to that variable. */
 function fillPipelineVariables(placeholder: string, fileText: string): string {
-  const lineIndex = fileText.split('\n').findIndex((line) => line.includes(placeholder))
+  const lineIndex = splitNumberedLines(fileText).findIndex((line) => line.includes(placeholder))
   const getLineVariables = createVariableLookupByLine(fileText)
   return fillCiTemplateVariables(placeholder, getLineVariables(lineIndex))
 }

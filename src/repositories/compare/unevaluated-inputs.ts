@@ -9,6 +9,7 @@ import {
   indexTerraform,
   type TerraformIndex,
 } from './unevaluated-terraform.ts'
+import { splitNumberedLines } from '../../core/text/values/positions.ts'
 
 // We cannot run scripts or fully evaluate Terraform, so a change to them may affect a virtual cluster without
 // showing in its values. This file therefore builds a "fingerprint": the source text on which the unevaluated
@@ -128,7 +129,7 @@ function fingerprintScript(
   { parsedInstallation, span }: LocatedInstallation,
   textsByFilePath: TextsByFilePath,
 ): string {
-  const scriptLines = (textsByFilePath.get(span.filePath) ?? '').split('\n')
+  const scriptLines = splitNumberedLines(textsByFilePath.get(span.filePath) ?? '')
   const commandLines = scriptLines.slice(span.firstLine, span.lastLine + 1)
   const command = commandLines.join('\n')
   if (!hasUnknownParts(parsedInstallation, command)) return ''

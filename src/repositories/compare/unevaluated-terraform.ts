@@ -8,6 +8,7 @@ import type { LocatedInstallation } from '../trace/installers/installer-files.ts
 import type { FileSpan } from '../trace/installers/installer-places.ts'
 import { type Definition, findModuleSource, listDefinitions } from './terraform-definitions.ts'
 import { listIgnoredVarFileDefinitions } from './terraform-var-files.ts'
+import { splitNumberedLines } from '../../core/text/values/positions.ts'
 
 // We cannot fully evaluate Terraform. This file collects everything on which the unevaluated parts of a
 // release depend into one text, its fingerprint. If the fingerprint differs between two versions of a
@@ -254,6 +255,6 @@ function getSourcesOfValue(
 }
 
 function readSpan({ textsByFilePath }: TerraformIndex, { filePath, firstLine, lastLine }: FileSpan): string {
-  const lines = (textsByFilePath.get(filePath) ?? '').split('\n')
+  const lines = splitNumberedLines(textsByFilePath.get(filePath) ?? '')
   return lines.slice(firstLine, lastLine + 1).join(' ')
 }

@@ -13,6 +13,7 @@ import { listYamlBlocks, replaceBlocks } from '../trace/yaml-blocks.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { LineEdit } from './line-edits.ts'
 import { jsonPatchHeader, readBlockAsJson, type ValuesPlace } from './values-places.ts'
+import { splitNumberedLines, findLineSeparator } from '../../core/text/values/positions.ts'
 
 // Applies edits to the text of one of the user's files. An edit either replaces a whole line, or sets a key
 // in a "block": a YAML document, or the YAML in a literal string (`|`) inside one.
@@ -36,7 +37,7 @@ type YamlBlockOfEdit = KeyEdit['block']
  * preserved.
  */
 export function applyFileEdits(file: NamedFile, edits: readonly FileEdit[]): string {
-  const lines = file.text.split('\n')
+  const lines = splitNumberedLines(file.text)
   for (const edit of edits) {
     const isLineEdit = 'line' in edit
     if (isLineEdit) lines[edit.line - 1] = edit.newLineText
@@ -46,7 +47,7 @@ export function applyFileEdits(file: NamedFile, edits: readonly FileEdit[]): str
   const keyEdits = edits.filter((edit) => 'block' in edit)
   const literalEdits = keyEdits.filter(({ block }) => isLiteralBlock(block))
   const documentEdits = keyEdits.filter(({ block }) => !isLiteralBlock(block))
-  const textWithEditedLiterals = editBlocks(file, lines.join('\n'), literalEdits)
+  const textWithEditedLiterals = editBlocks(file, lines.join(findLineSeparator(file.text)), literalEdits)
   return editBlocks(file, textWithEditedLiterals, documentEdits)
 }
 

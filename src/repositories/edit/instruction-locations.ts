@@ -3,6 +3,7 @@ import { type FileLine, getTracedValue } from '../trace/traced.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../import/imported-cluster.ts'
 import { findPlaceOfSetting, listValuesFiles } from './values-places.ts'
+import { splitNumberedLines } from '../../core/text/values/positions.ts'
 
 // When we cannot write a change ourselves, the user gets an instruction such as "values.yaml:12: Set x to 1".
 // This module finds the location in such an instruction: `FILE:LINE`, only `FILE`, or null if we know none.
@@ -17,7 +18,7 @@ function getFileOfLine(cluster: TracedClusterWithFiles, { file: filePath }: File
 }
 
 function readLineText(cluster: TracedClusterWithFiles, fileLine: FileLine): string {
-  const lineTexts = getFileOfLine(cluster, fileLine).text.split('\n')
+  const lineTexts = splitNumberedLines(getFileOfLine(cluster, fileLine).text)
   return lineTexts[fileLine.line - 1] ?? ''
 }
 
@@ -67,7 +68,7 @@ const versionAssignmentPattern = /^[^#]*?(?<variableName>\w+)["']?\s*[:?]?[:=]\s
  */
 function findVersionAssignment(cluster: TracedClusterWithFiles, expressionLine: FileLine): FileLine | null {
   const usedNames = new Set(readLineText(cluster, expressionLine).match(variableNamePattern))
-  const lineTexts = getFileOfLine(cluster, expressionLine).text.split('\n')
+  const lineTexts = splitNumberedLines(getFileOfLine(cluster, expressionLine).text)
   const assignments: FileLine[] = []
   for (const [index, lineText] of lineTexts.entries()) {
     const assignedName = versionAssignmentPattern.exec(lineText)?.groups?.['variableName']

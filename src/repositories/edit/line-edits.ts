@@ -4,6 +4,7 @@ import { type FileLine, getTracedValue } from '../trace/traced.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { TracedClusterWithFiles } from '../import/imported-cluster.ts'
 import { isWritableFile } from './values-places.ts'
+import { splitNumberedLines } from '../../core/text/values/positions.ts'
 
 // Edits a file of a repository by replacing one word in a line, such as the chart version or the value of a
 // `--set` parameter. Each field of a traced cluster knows the file and line that set it.
@@ -38,7 +39,7 @@ const plainWordPattern = /^[\w./-]+$/
 
 const maxLinesBetweenNameAndValue = 2
 
-const splitLines = memoizePerObject(({ text }: NamedFile) => text.split('\n'))
+const splitLines = memoizePerObject(({ text }: NamedFile) => splitNumberedLines(text))
 
 /** Finds the line that determines the chart version of a virtual cluster, if there is one. */
 export const findVersionLine = ({ version, versionRange }: TracedCluster): FileLine | null =>

@@ -21,6 +21,7 @@ import {
   createTracedMap,
   type TracedString,
 } from '../trace/traced.ts'
+import { splitNumberedLines } from '../../core/text/values/positions.ts'
 
 // Finds the virtual clusters in files that a user has downloaded from this wizard and committed. If a
 // download has secrets, its installer is in a private folder that stays out of Git, so the normal evaluation
@@ -118,7 +119,9 @@ function traceSingleCluster(
   if (!header) return null
   const valuesFilePath = values.location.file
   // The parsed header has no line number, so we take the first line that mentions its version.
-  const headerLineIndex = valuesText.split('\n').findIndex((line) => line.includes(` ${header.version}`))
+  const headerLineIndex = splitNumberedLines(valuesText).findIndex((line) =>
+    line.includes(` ${header.version}`),
+  )
   const headerLine = { file: valuesFilePath, line: headerLineIndex + 1 }
   return {
     tool: 'helm',

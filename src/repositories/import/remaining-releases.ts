@@ -1,6 +1,7 @@
 import { listClusterLeaves } from '../trace/traced-cluster.ts'
 import { type TracedCluster, platformClusterApiOrK3sPattern } from '../trace/index.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
+import { findLineSeparator } from '../../core/text/values/positions.ts'
 
 // A file can have several releases, of which the evaluation of the repository only reaches some. This file
 // extracts the remaining ones, so that they can be imported on their own.
@@ -36,15 +37,16 @@ export function extractRemainingReleases(text: string, evaluatedLines: ReadonlyS
   const documents = splitDocuments(text)
   // A single document must be the one with the evaluated lines.
   if (documents.length <= 1) return null
+  const lineEnd = findLineSeparator(text)
   let remainingText = ''
   let writtenLineBreakCount = 0
   for (const { text: documentText, linesBefore } of documents) {
     if (!isRelease(documentText)) continue
-    const lines = documentText.split('\n')
+    const lines = documentText.split(lineEnd)
     const isEvaluated = lines.some((_, index) => evaluatedLines.has(linesBefore + index + 1))
     if (isEvaluated) continue
     // Blank lines fill the space of the skipped documents, up to the line on which this document starts.
-    const blankLines = '\n'.repeat(linesBefore - writtenLineBreakCount)
+    const blankLines = lineEnd.repeat(linesBefore - writtenLineBreakCount)
     // A document at the start of the text needs no `---`. Any other gets its `---` back, without a line
     // break, because the text of a document begins with the rest of that line.
     const isAtStartOfText = linesBefore === 0

@@ -2,6 +2,7 @@ import { t } from '../../i18n/index.ts'
 import { textDefinesVcluster } from '../trace/about-vcluster.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import { isScriptOrTerraformFile } from '../trace/installers/installer-files.ts'
+import { splitNumberedLines } from '../../core/text/values/positions.ts'
 
 // Recognises files with a virtual cluster that we cannot evaluate, so that reports can name them. Such a file
 // can be a template, a program (for example for Pulumi), a script or a manifest of an unknown tool.
@@ -84,7 +85,7 @@ const commandSearchRange = { linesAbove: 10, linesBelow: 5 }
  */
 function findCreateCommandLine(script: string, hasFile: (relativePath: string) => boolean): number | null {
   if (!mentionsVcluster(script)) return null
-  const lines = script.split('\n')
+  const lines = splitNumberedLines(script)
   for (const [index, line] of lines.entries()) {
     if (!mentionsVcluster(line) || commentOrEchoPattern.test(line)) continue
     const commandEnd = lines.slice(index, index + commandSearchRange.linesBelow).join(' ')
@@ -138,7 +139,7 @@ const placeholderInValuePattern = /: \{[A-Z][A-Z\d_]*\}\S/
 export function findTemplatePlaceholderLines(text: string): ReadonlySet<number> {
   const isPlatformTemplate = /^kind: VirtualClusterTemplate\b/m.test(text)
   const lineNumbers = new Set<number>()
-  for (const [index, line] of text.split('\n').entries()) {
+  for (const [index, line] of splitNumberedLines(text).entries()) {
     const hasPlatformPlaceholder = isPlatformTemplate && line.includes('{{')
     const hasOtherPlaceholder =
       placeholderLinePattern.test(line.trim()) || placeholderInValuePattern.test(line)

@@ -2,6 +2,7 @@ import { stripYamlComments, textDefinesVcluster } from './about-vcluster.ts'
 import { memoize } from './memoize.ts'
 import { findReachablePaths, isFolderPath, listReferencedPaths } from './referenced-paths.ts'
 import type { Repository } from './repository.ts'
+import { splitNumberedLines } from '../../core/text/values/positions.ts'
 
 // Indexes which files of a repository refer to each other, and which of them lead to vCluster. It only
 // searches the texts, so it also covers files that cannot be evaluated. A path that ends with a slash is a
@@ -48,7 +49,7 @@ export const repoUrlFieldPattern = /\brepoURL["']?:[^\n,]{0,200}/g
 const repoUrlNoisePattern = /["'\s]|(?:\.git|\/)["'\s]*$/g
 
 /** Matches the line break before a `---`. */
-const documentBreakPattern = /\n(?=---\s)/
+const documentBreakPattern = /[\r\n](?=---\s)/
 
 export function indexRepositoryReferences(
   repository: Repository,
@@ -130,7 +131,7 @@ function createDocumentFinder({ files }: Repository): RepositoryReferenceIndex['
     // Each line of the file gets one entry, in order, with the text of its whole document.
     const documentTexts = stripYamlComments(files.get(file) ?? '').split(documentBreakPattern)
     return documentTexts.flatMap((documentText) =>
-      documentText.split('\n').map((lineText) => ({ documentText, lineText })),
+      splitNumberedLines(documentText).map((lineText) => ({ documentText, lineText })),
     )
   })
   return (file, lineNumber) => {

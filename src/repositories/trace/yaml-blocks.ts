@@ -4,7 +4,7 @@ import { splitDocuments } from '../../core/text/values/documents.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import type { RepeatedKeyLines } from '../../core/text/merge/repeated-keys.ts'
 import { findRepeatedKeys, type YamlNode } from '../../core/text/values/syntax/nodes.ts'
-import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
+import { findLineIndex, indexTextPositions, findLineSeparator } from '../../core/text/values/positions.ts'
 import { parseYamlRoots } from '../../core/text/values/syntax/read-nodes.ts'
 import { isSameJson } from '../../core/text/values/tree.ts'
 import {
@@ -175,7 +175,10 @@ function collectEntries(block: YamlBlock, node: YamlNode, path: Path, entries: E
 function parseLiteralBlock(document: YamlBlock, node: YamlNode): YamlBlock | null {
   const indicatorOffset = node.startAfterAnchorAndTag
   if (node.kind !== 'block-scalar' || document.text[indicatorOffset] !== '|') return null
-  const lineBreakOffset = document.text.indexOf('\n', indicatorOffset)
+  const lineBreakOffset = document.text.indexOf(
+    findLineSeparator(document.text.slice(indicatorOffset, node.end)),
+    indicatorOffset,
+  )
   const indent = node.blockScalarColumn
   const hasContent = indent > 0 && lineBreakOffset !== -1
   if (!hasContent) return null

@@ -12,7 +12,7 @@ import { computeEffectiveValues, minimiseOverrides } from '../../text/values/coa
 import { type CleanedPaste, cleanPaste } from '../../text/paste/clean-paste.ts'
 import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import { extractFirstDocument } from '../../text/values/documents.ts'
-import { indexTextPositions, type TextSpan } from '../../text/values/positions.ts'
+import { indexTextPositions, type TextSpan, splitNumberedLines } from '../../text/values/positions.ts'
 import type { TextFix } from '../../text/values/syntax/mistakes.ts'
 import { findRepeatedKeys } from '../../text/values/syntax/nodes.ts'
 import { parseYamlRoots } from '../../text/values/syntax/read-nodes.ts'
@@ -75,7 +75,7 @@ export function findValuesTextProblems(text: string, chartData: EditorChartData)
  * all of it.
  */
 function listPasteProblems(text: string, cleanedPaste: CleanedPaste): readonly TextProblem[] {
-  const lastLine = text.split('\n').length
+  const lastLine = splitNumberedLines(text).length
   const range = { startLine: 1, startColumn: 1, endLine: lastLine, endColumn: getEndColumn(text, lastLine) }
   const repairedText = cleanedPaste.textWithoutRemovedLines
   const fix = { title: t`Clean up the copied text`, edits: [{ range, text: repairedText }] }
@@ -202,6 +202,6 @@ function compareByPosition({ range: first }: TextProblem, { range: second }: Tex
 
 /** Returns the column after the last character of a line. Lines and columns count from 1. */
 function getEndColumn(text: string, lineNumber: number): number {
-  const lineText = text.split('\n')[lineNumber - 1] ?? ''
+  const lineText = splitNumberedLines(text)[lineNumber - 1] ?? ''
   return lineText.length + 1
 }

@@ -1,6 +1,7 @@
 import { createYamlLocator } from '../../text/values/locate.ts'
 import type { Path } from '../../text/json.ts'
 import { t } from '../../../i18n/index.ts'
+import { splitNumberedLines, findLineSeparator } from '../../text/values/positions.ts'
 
 // A user can accept a finding, so that it is no longer reported, with a comment at its setting in the values
 // file. This file reads, adds and removes those comments.
@@ -43,7 +44,7 @@ const indentationPattern = /^ */
  */
 export function findAcceptComments(text: string): readonly AcceptComment[] {
   if (!text.includes(commentMark)) return []
-  const lines = text.split(/\r?\n/)
+  const lines = splitNumberedLines(text).map((line) => line.trimEnd())
   const firstSettingLineNumber = findSettingLineNumber(lines, 0)
   const comments: AcceptComment[] = []
   for (const [lineIndex, line] of lines.entries()) {
@@ -88,7 +89,7 @@ export function addAcceptComment(
   // Insert from the bottom up, so that the remaining line numbers stay valid.
   const descendingLineNumbers = [...new Set(lineNumbers)].toSorted((a, b) => b - a)
   const comment = formatAcceptComment(content)
-  const lines = text.split('\n')
+  const lines = splitNumberedLines(text)
   for (const lineNumber of descendingLineNumbers) {
     const lineIndex = lineNumber - 1
     const settingLine = lines[lineIndex] ?? ''
@@ -96,7 +97,7 @@ export function addAcceptComment(
     const carriageReturn = settingLine.endsWith('\r') ? '\r' : ''
     lines.splice(lineIndex, 0, `${indentation}${comment}${carriageReturn}`)
   }
-  return lines.join('\n')
+  return lines.join(findLineSeparator(text))
 }
 
 function formatAcceptComment({ rule, reason, until }: AcceptCommentContent): string {
@@ -107,13 +108,13 @@ function formatAcceptComment({ rule, reason, until }: AcceptCommentContent): str
 
 /** Removes the accept comment from a line (counted from 1), and the line too if nothing else is on it. */
 export function removeAcceptComment(text: string, lineNumber: number): string {
-  const lines = text.split('\n')
+  const lines = splitNumberedLines(text)
   const lineIndex = lineNumber - 1
   const line = (lines[lineIndex] ?? '').replace(/\r$/, '')
   const lineWithoutComment = line.replace(commentPattern, '')
-  if (lineWithoutComment.trim() === '') return lines.toSpliced(lineIndex, 1).join('\n')
+  if (lineWithoutComment.trim() === '') return lines.toSpliced(lineIndex, 1).join(findLineSeparator(text))
   const carriageReturn = lines[lineIndex]?.endsWith('\r') ? '\r' : ''
-  return lines.with(lineIndex, lineWithoutComment + carriageReturn).join('\n')
+  return lines.with(lineIndex, lineWithoutComment + carriageReturn).join(findLineSeparator(text))
 }
 
 /** The ID of the rule that reports an accept comment without effect. */

@@ -22,12 +22,22 @@ interface Positions {
 }
 
 /**
- * Indexes the lines of a text, to convert offsets to lines and columns. A line ends with a line feed, with or
- * without a carriage return before it.
+ * Returns the last character of a text's lines. Old editors write only CR. Among more line feeds, a single CR
+ * ends no line, as in Git and a shell.
  */
+export function findLineSeparator(text: string): '\r' | '\n' {
+  const returnCount = text.match(/\r[^\r\n]/g)?.length ?? 0
+  return returnCount > 0 && returnCount >= text.split('\n').length ? '\r' : '\n'
+}
+
+/** Splits a text into the lines that `indexTextPositions` counts. A line keeps the CR of a CRLF. */
+export const splitNumberedLines = (text: string): string[] => text.split(findLineSeparator(text))
+
+/** Indexes the lines of a text, to convert offsets to lines and columns. */
 export function indexTextPositions(text: string): Positions {
+  const separator = findLineSeparator(text)
   const lineStarts = [0]
-  for (let offset = text.indexOf('\n'); offset >= 0; offset = text.indexOf('\n', offset + 1)) {
+  for (let offset = text.indexOf(separator); offset >= 0; offset = text.indexOf(separator, offset + 1)) {
     lineStarts.push(offset + 1)
   }
   const toLineAndColumn = (offset: number): { readonly line: number; readonly column: number } => {

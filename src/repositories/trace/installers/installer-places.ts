@@ -5,6 +5,7 @@ import { isObject, type Json, type JsonObject, asList, type Path } from '../../.
 import type { Locator } from '../../../core/text/values/locate.ts'
 import { isSameJson, getAtPath } from '../../../core/text/values/tree.ts'
 import { memoize } from '../memoize.ts'
+import { splitNumberedLines } from '../../../core/text/values/positions.ts'
 
 // Finds the lines on which an "installation" sets the name, version and values of a release. An installation
 // is a command in a script, or a block of Terraform. Our importer returns the name, version and values
@@ -66,7 +67,7 @@ const wordPattern = /[\w~^][\w.*+-]*/g
 /** Maps each word of a text to the indexes of its lines. */
 function indexWords(text: string): ReadonlyMap<string, readonly number[]> {
   const lineIndexesByWord = new Map<string, number[]>()
-  for (const [lineIndex, line] of text.split('\n').entries()) {
+  for (const [lineIndex, line] of splitNumberedLines(text).entries()) {
     for (const word of new Set(stripComment(line).match(wordPattern))) {
       const lineIndexes = lineIndexesByWord.get(word) ?? []
       lineIndexes.push(lineIndex)

@@ -21,6 +21,7 @@ import {
 } from './installer-values.ts'
 import { toNameWithWildcards } from '../labels.ts'
 import { createValuesFileGuesser } from './likely-files.ts'
+import { splitNumberedLines } from '../../../core/text/values/positions.ts'
 
 // Finds the virtual clusters that scripts, workflows, Helmfiles and Terraform modules install. An
 // installation is one command or block, such as `helm install` or a `helm_release` resource. It gives one
@@ -49,7 +50,7 @@ export function addScriptAndModuleClusters(
 
   // Tracing uses these two functions to find the lines on which a release's name and version are written.
   const findWord = createWordFinder(textsByFilePath)
-  const getLines = memoize((filePath) => (textsByFilePath.get(filePath) ?? '').split('\n'))
+  const getLines = memoize((filePath) => splitNumberedLines(textsByFilePath.get(filePath) ?? ''))
   const newClusters = removeDuplicates(releases).flatMap(({ installation, mergedValues }) => {
     const cluster = traceInstallation(installation, mergedValues, { findWord, getLines })
     const chartFolder = findLocalChartFolder(installation, textsByFilePath)

@@ -92,7 +92,7 @@ const shortTitlePattern = /^(?<textBeforeVersion>#.{0,100}(?:,|For) vCluster )\d
  * lines.
  */
 const nameLinePattern =
-  /^# ?Name (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})(?<details>(?:, [\w -]{1,40}){0,8})\. *\r?\n/m
+  /^# ?Name (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})(?<details>(?:, [\w -]{1,40}){0,8})\. *(?:\r?\n|\r(?!\r+\n))/m
 /** Matches `3 zones` in the details of the name line. */
 const zoneCountPattern = /\b(?<zoneCount>[1-9]\d?) zone/
 

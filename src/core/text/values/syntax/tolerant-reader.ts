@@ -10,6 +10,7 @@ import {
   type ValueContinuation,
 } from './scan-line.ts'
 import type { TolerantLine, TolerantNode, TolerantTree } from './tolerant-tree.ts'
+import { findLineSeparator } from '../positions.ts'
 
 // A parser for YAML that is incomplete or invalid, as it is while the user types. It derives the structure
 // from indentation alone, line by line, and never fails. A "flow" value uses braces or brackets, and a
@@ -71,10 +72,11 @@ export function parseTolerantly(source: string): TolerantTree {
 }
 
 function listLineRanges(text: string): readonly LineRange[] {
+  const separator = findLineSeparator(text)
   const ranges: LineRange[] = []
   let start = 0
   while (start <= text.length) {
-    const newlineOffset = text.indexOf('\n', start)
+    const newlineOffset = text.indexOf(separator, start)
     const endIncludingCarriageReturn = newlineOffset < 0 ? text.length : newlineOffset
     const hasCarriageReturn =
       endIncludingCarriageReturn > start && text[endIncludingCarriageReturn - 1] === '\r'
