@@ -42,3 +42,4 @@ export {
 export { createJsonFieldReader } from './objects/object-fields.ts'
 export { writeValuesBackOrExtract } from './write-back/write-values-back.ts'
 export type { TextWithNewValues } from './write-back/write-values-back.ts'
+export { listIgnoredNullNotes } from './notes/ignored-null-notes.ts'

@@ -16,6 +16,7 @@ import {
   type ValueLocator,
 } from './result.ts'
 import { t } from '../i18n/index.ts'
+import { listIgnoredNullNotes } from './notes/ignored-null-notes.ts'
 
 // Imports several files as one release, like `helm install -f a.yaml -f b.yaml`, and finds the file and line
 // that set a value.
@@ -60,7 +61,10 @@ export async function importFilesAsRelease(
     })
   }
   const soleFile = importedFiles.length === 1 ? importedFiles[0] : undefined
-  return soleFile ? soleFile.fileRelease : mergeFiles(importedFiles)
+  if (!soleFile) return mergeFiles(importedFiles)
+  const release = soleFile.fileRelease
+  if (!release.enclosingChart?.usesOnlyOwnValues) return release
+  return { ...release, notes: [...release.notes, ...(await listIgnoredNullNotes(release))] }
 }
 
 async function addEnclosingChart(

@@ -113,6 +113,8 @@ export interface ImportNote {
    * message names the current path of the key.
    */
   readonly isAboutLegacyKey?: boolean
+  /** The note is about a null in a wrapper chart, which Helm 4.2 ignores. `lint` reports it as a finding. */
+  readonly isAboutIgnoredNull?: boolean
   /** The line of the original text, from 1, if the note is about the text and not its values. */
   readonly line?: number
   /** The file that the note is about, if several files were imported. */
@@ -156,6 +158,8 @@ interface ChartVersionInText {
 
 /** The wrapper chart to which a values file belongs. */
 export interface EnclosingChart {
+  /** All of vCluster's values come from the chart's own values.yaml. */
+  readonly usesOnlyOwnValues?: boolean | undefined
   readonly folder: string
   /** The key above vCluster's values: the name or alias of the dependency. */
   readonly key: string

@@ -37,6 +37,14 @@ export const fileRules = {
     title: 'Damaged line ends',
     why: 'On Windows, the editor of vCluster Wizard 1.6.0 and earlier ended each line in CR CR LF. A tool that reads the extra CR as a blank line changes scripts and other block strings.',
   },
+  ignoredNull: {
+    ...fileRuleDefaults,
+    docs: ['helm/helm issue 32132'],
+    id: fileRuleIds.wrapperNullIgnored,
+    severity: 'warning',
+    title: 'Helm 4.2 ignores this null',
+    why: 'In the values.yaml of a wrapper chart, a null removes a default of vCluster only if other values are passed for that dependency too. Helm 3.19 always removes the default, as the rendered manifests show.',
+  },
   uncheckedPart: {
     ...fileRuleDefaults,
     docs: [],

@@ -14,6 +14,7 @@ export interface FileRemark {
   readonly kind:
     | 'unreadable' // Helm cannot read the file.
     | 'ignored' // Helm ignores a key, because the file sets the same key again.
+    | 'ignored-null' // Helm 4.2 ignores a null in a wrapper chart.
     | 'note' // Only for information.
   readonly message: string
   /** The path of the ignored key. */
@@ -48,6 +49,7 @@ function isWorthReporting({ kind, isAboutLegacyKey }: ImportNote): boolean {
 
 function toRemark(importNote: ImportNote, importedRelease: ImportedRelease): FileRemark {
   const { line, path, message } = importNote
+  if (importNote.isAboutIgnoredNull) return { kind: 'ignored-null', path, message }
   // The import gives a line only when it reports a key that the file sets twice.
   const isAboutDuplicateKey = line !== undefined
   if (isAboutDuplicateKey) return { kind: 'ignored', line, path, message }

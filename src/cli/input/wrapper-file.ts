@@ -41,7 +41,12 @@ export async function describeWrapperFile(
   const baseFile = isBase ? undefined : files.find(({ name }) => basename(name) === 'values.yaml')
   return {
     dependencyVersion: findOnlyVersion([cluster]),
-    enclosingChart: { folder, key, base: baseFile && readBase(baseFile, key) },
+    enclosingChart: {
+      folder,
+      key,
+      base: baseFile && readBase(baseFile, key),
+      usesOnlyOwnValues: cluster.tracedCluster?.wrapperChart?.usesOnlyOwnValues,
+    },
   }
 }
 

@@ -236,15 +236,26 @@ const resaveFix: Fix = { kind: 'safe', title: 'Save the file in a form that Helm
 
 /**
  * Lists the findings about the text of a file that our import was able to read. They come from the "remarks"
- * of the import, which have three kinds:
+ * of the import, which have these kinds:
  * - `unreadable`: Helm cannot read the file, although our import can.
  * - `ignored`: Helm ignores a key, because the key appears twice.
+ * - `ignored-null`: Helm 4.2 ignores a null in a wrapper chart.
  * - `note`: anything else. It is only information, and gives no finding.
  */
 function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] {
   const findings: Finding[] = []
   for (const remark of listFileRemarks(importedRelease)) {
     if (remark.kind === 'note') continue
+    if (remark.kind === 'ignored-null') {
+      const rule = fileRules.ignoredNull
+      findings.push({
+        ...getRuleFields(rule),
+        severity: rule.severity,
+        paths: [remark.path ?? []],
+        message: remark.message,
+      })
+      continue
+    }
     const finding = convertRemarkToFinding(remark)
     // When we save the file, we write it without the syntax defects that Helm rejects.
     const fix = remark.kind === 'unreadable' ? resaveFix : buildMergeFix(importedRelease.valuesFileText ?? '')

@@ -10,6 +10,7 @@ import {
   importMergedValues,
   buildFluxPostRendererNote,
   type ValueLocator,
+  listIgnoredNullNotes,
 } from '../../import/index.ts'
 import {
   type TracedCluster,
@@ -22,6 +23,7 @@ import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import { toMinor } from '../../core/text/formats/minor.ts'
 import { isNewerThanRules, listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
+import { splitNumberedLines } from '../../core/text/values/positions.ts'
 
 // Converts a traced cluster (a virtual cluster of a repository, whose values know their file and line) to the
 // same form as the import of a single file. All later code then works with clusters from either source.
@@ -63,6 +65,9 @@ export async function importTracedCluster(
   const importedRelease = cluster.isVersionFromHeader ? keepHeaderVersionUnlessOutdated(result) : result
   // Values that were converted from the format before 0.20 have other paths than those in the files.
   const hasOriginalPaths = importedRelease.convertedFromDistro === null
+  const mayIgnoreNulls =
+    hasOriginalPaths && cluster.wrapperChart?.usesOnlyOwnValues && cluster.unreadableValues.length === 0
+  const nullNotes = mayIgnoreNulls ? await listIgnoredNullNotes(importedRelease) : []
   return {
     ...importedRelease,
     title: cluster.isEnvironmentFile ? cluster.file : name.value,
@@ -71,7 +76,12 @@ export async function importTracedCluster(
     hasValuesFromSecret: cluster.hasValuesFromSecret === true,
     valuesFromSecrets: cluster.valuesFromSecrets,
     locateValue: hasOriginalPaths ? createValueLocator(cluster.values, getFile) : () => null,
-    notes: [...importedRelease.notes, ...(cluster.importNotes ?? []), ...listUnreadableValuesNotes(cluster)],
+    notes: [
+      ...importedRelease.notes,
+      ...(cluster.importNotes ?? []),
+      ...listUnreadableValuesNotes(cluster),
+      ...nullNotes,
+    ],
   }
 }
 
@@ -131,7 +141,7 @@ function createValueLocator(values: TracedValue, getFile: FileLookup): ValueLoca
     if (depth === 0) return null
     const { file: filePath, line } = deepestValue.location
     const file = getFile(filePath)
-    const lineText = file.text.split('\n')[line - 1] ?? ''
+    const lineText = splitNumberedLines(file.text)[line - 1] ?? ''
     const { startColumn, endColumn } = findKeyColumns(lineText, deepestKey)
     return { startLine: line, startColumn, endLine: line, endColumn, foundKeyCount: depth, file: file.name }
   }

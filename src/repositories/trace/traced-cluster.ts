@@ -113,7 +113,13 @@ export interface TracedCluster {
    * `vcluster`. `valuesFile` is the values.yaml of that chart, which need not exist.
    */
   readonly wrapperChart?:
-    | { readonly key: Path; readonly valuesFile: string; readonly readOwnInputs: () => WrapperInputs }
+    | {
+        readonly key: Path
+        readonly valuesFile: string
+        readonly readOwnInputs: () => WrapperInputs
+        /** Nothing is passed to Helm below `key`. */
+        readonly usesOnlyOwnValues: boolean
+      }
     | undefined
   /** Set if `file` is a further values file of the wrapper chart, which no installer names. */
   readonly isEnvironmentFile?: true

@@ -3,6 +3,7 @@ export const fileRuleIds = {
   valuesUnreadable: 'values-unreadable',
   valueKeyTwice: 'value-key-twice',
   lineEndsDamaged: 'line-ends-damaged',
+  wrapperNullIgnored: 'wrapper-null-ignored',
   fileNotChecked: 'file-not-checked',
   namespaceOccupied: 'namespace-occupied',
   storeShared: 'store-shared',

@@ -26,6 +26,8 @@ export interface RepositoryChart {
   readonly folder: string
   /** The chart's values.yaml, merged with the values of whatever installs it. */
   readonly values: TracedMap
+  /** The values of whatever installs it, if they are known separately. */
+  readonly overrides?: TracedMap
 }
 
 export const isChartFolder = ({ files }: Repository, folder: string): boolean =>
@@ -38,7 +40,7 @@ export function openRepositoryChart(
   overrides: TracedMap,
 ): RepositoryChart {
   const valuesFilePath = toNormalizedPath(folder, 'values.yaml')
-  return { folder, values: mergeFilesThenOverrides(repository, [valuesFilePath], overrides) }
+  return { folder, values: mergeFilesThenOverrides(repository, [valuesFilePath], overrides), overrides }
 }
 
 /** Merges values files in their order, and `overrides` on top of them. */

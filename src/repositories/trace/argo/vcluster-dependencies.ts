@@ -72,6 +72,12 @@ export function findVclusterDependencies(
   const valuesFile = toNormalizedPath(chart.folder, 'values.yaml')
   const readOwnInputs = (): WrapperInputs =>
     readWrapperInputs(repository, listOwnCharts(repository, chart, []))
+  const describeWrapper = (key: Path): VclusterDependency['wrapperChart'] => ({
+    key,
+    valuesFile,
+    readOwnInputs,
+    usesOnlyOwnValues: chart.overrides !== undefined && !getTracedMap(chart.overrides, key)?.entries.size,
+  })
   const vclusters: VclusterDependency[] = []
   const declarations = listAllDependencies(repository, chart.folder)
   for (const { declaration, occurrenceIndex } of numberOccurrences(declarations)) {
@@ -82,13 +88,13 @@ export function findVclusterDependencies(
       for (const nestedVcluster of findVclusterDependencies(repository, localSubchart, depth + 1)) {
         const nestedValuesPath = nestedVcluster.wrapperChart.key
         const valuesPath = [valuesKey, ...nestedValuesPath]
-        vclusters.push({ ...nestedVcluster, wrapperChart: { key: valuesPath, valuesFile, readOwnInputs } })
+        vclusters.push({ ...nestedVcluster, wrapperChart: describeWrapper(valuesPath) })
       }
     } else if (isVclusterChart(name)) {
       const lockedVersion = findLockedVersion(repository, chart.folder, declaration, occurrenceIndex)
       const version =
         lockedVersion ?? dependency.vclusterCopyVersion ?? getTracedString(declaration, ['version'])
-      vclusters.push({ version, values, wrapperChart: { key: [valuesKey], valuesFile, readOwnInputs } })
+      vclusters.push({ version, values, wrapperChart: describeWrapper([valuesKey]) })
     } else {
       const tracedName: TracedString = { kind: 'scalar', value: name, location: declaration.location }
       reportExternalChartIfRelevant(repository, tracedName, values)
