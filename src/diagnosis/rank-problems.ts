@@ -9,6 +9,7 @@ import type { SymptomMatch } from './causes/match-collector.ts'
 import { findMissingControlPlane, findStateProblems } from './causes/state-problems.ts'
 import { isRankedBefore } from './symptoms/precedence-groups.ts'
 import type { UnknownFailure } from './unknown-failure.ts'
+import { recogniseInnerNamespace } from './causes/inner-namespace.ts'
 
 // Decides which problem in a pasted text is the root cause. A "problem" is a known symptom of one object.
 //
@@ -33,7 +34,8 @@ export function rankProblems(
   const sortedProblems = findProblems(symptomMatches, stateProblems, outputWithClusters)
   const problems = prependRejectedSettings(sortedProblems, unknownFailure, outputWithClusters)
   const loss = findDescribedLoss(outputWithClusters)
-  return loss && canLossExplain(problems, unknownFailure, outputWithClusters) ? [loss, ...problems] : problems
+  const isLossCause = loss && canLossExplain(problems, unknownFailure, outputWithClusters)
+  return recogniseInnerNamespace(isLossCause ? [loss, ...problems] : problems, outputWithClusters.evidence)
 }
 
 const missingReleasePattern =

@@ -35,3 +35,30 @@ test.each([
 test('a keyword matches its inflections, but not the start of another word', () => {
   expect(diagnose('my namespace keeps restarting')).toMatchObject({ choices: [{ id: 'restarts' }] })
 })
+
+const inside = 'vcluster_dev_team_kind'
+
+test.each([
+  `${notFound}\n${inside}`,
+  `$ kubectl config current-context\n${inside}\n$ kubectl get ns shop\n${notFound}`,
+  `$ kubectl get ns shop --context ${inside}\n${notFound}`,
+  `A script removed the wrong namespace.\n${notFound}\nvcluster-platform_dev_team_kind`,
+  `${notFound}\nCURRENT   NAME\n          kind\n*         ${inside}`,
+])('%j points to Restore, because the virtual cluster has answered', (text) => {
+  const answer = {
+    id: 'inner-namespace-missing/0',
+    never: [expect.stringContaining('Do not reinstall')],
+    steps: [{ text: expect.stringContaining('vcluster disconnect') }, {}, { runbook: 'restore' }],
+  }
+  expect(diagnose(text)).toMatchObject({ kind: 'cause', recognizedMessage: { answers: [answer] } })
+})
+
+test.each([
+  `${notFound}\n${inside}\n$ vcluster disconnect\n$ kubectl get ns shop\n${notFound}`,
+  `${inside}\n$ kubectl get ns shop --context kind\n${notFound}`,
+  `${notFound}\nSwitched to context "${inside}".`,
+  `${notFound}\nCURRENT   NAME\n*         kind\n          ${inside}`,
+  `${notFound}\n$ kubectl config get-contexts -o name\nkind\n${inside}`,
+])('%j does not show that a virtual cluster has answered', (text) =>
+  expect(findCauseWithRecovery(text)).toBe('namespace-missing/1'),
+)

@@ -317,4 +317,34 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: the code of the API server. `causes/inner-namespace.ts` concludes it from the kubectl context.
+  {
+    id: 'inner-namespace-missing',
+    rankedAs: 'rejected-object',
+    patterns: [],
+    meaning: 'Your kubectl context is that of a virtual cluster. It has answered, so it is not lost.',
+    causes: [
+      {
+        title: 'The namespace is missing inside the virtual cluster',
+        // No output proves that one namespace is worth resetting all others, so this never matches.
+        proofPatternForRepairCommands: '(?!)',
+        checkCommand: 'vcluster list',
+        outputIfConfirmed: 'The virtual cluster is still Running.',
+        warningText:
+          'Do not reinstall the virtual cluster: that does not bring the namespace back, and can delete the data of the others.',
+        steps: [
+          {
+            text: 'If you meant a namespace of the host cluster, run "vcluster disconnect" or switch to its context, and repeat your command. If it fails there too, start a new diagnosis with only that error.',
+          },
+          {
+            text: 'Otherwise, check the name. If it is right, create the namespace and apply its manifests again.',
+          },
+          {
+            text: 'If only a backup has its objects, follow "Restore". That also resets all other namespaces.',
+            runbook: 'restore',
+          },
+        ],
+      },
+    ],
+  },
 ]
