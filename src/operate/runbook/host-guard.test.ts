@@ -9,7 +9,8 @@ import { chaptersOf, commandsIn, factsOf, storePrograms } from './stores/stand-i
 const kubectl =
   'case $1 in config) [ -n "$CURRENT" ] && echo "$CURRENT" ;; get) echo statefulset/shop ;; esac'
 const programs = { ...storePrograms, kubectl, helm: ':', flux: ':' }
-const changesData = /helm uninstall|vcluster (?:delete|restore)|flux delete|delete pvc|--replicas=0/
+const needsHost =
+  /helm uninstall|vcluster (?:delete|restore)|flux delete|delete pvc|--replicas=0|wait pod --for=delete/
 
 test.each([
   ['embedded SQLite', 'helm'],
@@ -21,8 +22,8 @@ test.each([
   const { chapter } = await chaptersOf(store, '0.36', { cluster: { tool } })
   for (const { all } of [chapter('restore'), chapter('remove')]) {
     const asked = all.indexOf("HOST_CONTEXT='CONTEXT'")
-    expect([asked >= 0, changesData.test(all.slice(0, asked).join())]).toEqual([true, false])
-    for (const text of all.filter((block) => changesData.test(block))) {
+    expect([asked >= 0, needsHost.test(all.slice(0, asked).join())]).toEqual([true, false])
+    for (const text of all.filter((block) => needsHost.test(block))) {
       const run = (HOST_CONTEXT: string, CURRENT: string) =>
         scratchMachine({}, programs).run(text, { HOST_CONTEXT, CURRENT, BACKUP: 'NAME', ARCHIVE: 'FILE' })
       expect(run('prod', 'prod').err).not.toContain('HOST_CONTEXT')

@@ -165,9 +165,15 @@ function needsContextGuard(block: RunbookBlock): block is RunbookCommandBlock {
   if (block.kind !== 'command') return false
   return block.programCalls.some(
     (call) =>
-      isDestructiveHostCall(call) || matchesProgramCall(call, 'flux delete', 'kubectl create namespace'),
+      isDestructiveHostCall(call) ||
+      isWaitForNoPods(call) ||
+      matchesProgramCall(call, 'flux delete', 'kubectl create namespace'),
   )
 }
+
+/** In the wrong cluster, this wait succeeds at once. */
+const isWaitForNoPods = (call: ProgramCall): boolean =>
+  matchesProgramCall(call, 'kubectl wait') && call.args.includes('pod') && call.text.includes('--for=delete')
 
 /**
  * Calls for Argo CD's objects do not count, because Argo CD may run in a cluster other than the host cluster.
