@@ -211,7 +211,11 @@ async function play(
   )
 
   // In place of the controller manager, and of the plugin, which would open a browser.
-  await sh('kubectl create configmap kube-root-ca.crt --from-file=ca.crt=oidc-ca.crt')
+  const { name, namespace } = config.release
+  await sh(`kubectl create namespace ${namespace}`)
+  await sh(
+    `kubectl create secret generic vc-${name} --namespace=${namespace} --from-file=certificate-authority=oidc-ca.crt`,
+  )
   const credential = {
     apiVersion: 'client.authentication.k8s.io/v1beta1',
     kind: 'ExecCredential',

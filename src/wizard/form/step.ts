@@ -84,6 +84,8 @@ export interface FieldEntry {
   readonly unit?: string
   /** An example value, shown as placeholder if there is no default, and in the help of YAML fields. */
   readonly example?: string
+  /** Replaces `example` in the form, for an example that contains the name or the namespace. */
+  readonly buildExample?: (release: Config['release']) => string
   readonly format?: FieldFormat
   /**
    * The only valid values, or valid items of a list. The option `''` selects the default. The options

@@ -48,7 +48,8 @@ export interface FieldRowProps {
 
 /** Renders nothing if the selected chart lacks the setting, unless the built-in chart before it had it. */
 export const FieldRow = memo(function FieldRow(props: FieldRowProps): React.JSX.Element | null {
-  const { entry } = props
+  const example = useWizard(({ config }) => props.entry.buildExample?.(config.release))
+  const entry = useMemo(() => (example ? { ...props.entry, example } : props.entry), [props.entry, example])
   const catalog = useWizard((state) => state.catalog)
   const schemaSetting = props.setting ?? lookUpDottedSetting(catalog, entry.path)
   // Inside a free-form map, the schema has no types, so only the example tells a list from text.

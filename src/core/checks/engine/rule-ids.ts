@@ -129,6 +129,7 @@ export const ruleIds = [
   'export-server-scheme',
   'export-token-account',
   'export-token-domain',
+  'export-token-namespace',
   'export-token-owner',
   'external-etcd-checklist',
   'external-etcd-endpoint-empty',

@@ -1,10 +1,17 @@
-import { isObject, type Json, type JsonObject, asList } from '../../../core/index.ts'
+import {
+  isObject,
+  type Json,
+  type JsonObject,
+  asList,
+  defaultConfig,
+  type Config,
+} from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { findAccessMethod } from './methods.ts'
 import { firstTlsHostLens, firstTlsSecretLens } from './ingress-tls.ts'
 import { extractAddress } from './address.ts'
 import { beforeVersion, whenSettingIsTrue, getDottedValue } from '../../form/conditions.ts'
-import type { ConfigCondition, FormRow } from '../../form/step.ts'
+import type { ConfigCondition, FormRow, FieldEntry } from '../../form/step.ts'
 import { toNonEmptyTextOr } from '../../form/format-values.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { listExtraSans, readAddressText } from './address-settings.ts'
@@ -157,14 +164,21 @@ const hasKubeconfigServiceAccount: ConfigCondition = (_, { minimalOverrides }) =
 const isInternalOnly: ConfigCondition = (_, { effectiveValues }) =>
   findAccessMethod(effectiveValues) === undefined
 
+/** The example ends with the address of the release's Service, which the certificate includes. */
+function defineServerExample(prefix = ''): Pick<FieldEntry, 'example' | 'buildExample'> {
+  const buildExample = ({ name, namespace }: Config['release']): string =>
+    `${prefix}https://${name}.${namespace}`
+  return { example: buildExample(defaultConfig.release), buildExample }
+}
+
 const kubeconfigSection: FormRow = {
   title: 'Kubeconfig as a Secret',
   entries: [
     {
       path: 'exportKubeConfig.additionalSecrets',
       title: 'Additional Secrets',
-      help: 'More kubeconfigs, on the host. Each needs its own server.',
-      example: '- name: team-a-kubeconfig\n  server: https://my-vcluster.vcluster-my-vcluster',
+      help: 'Each needs a server. Without its own account: full access.',
+      ...defineServerExample('- name: team-a-kubeconfig\n  server: '),
     },
     {
       path: 'exportKubeConfig.secret.name',
@@ -189,7 +203,7 @@ const kubeconfigSection: FormRow = {
       path: 'exportKubeConfig.server',
       title: 'Address of the API',
       help: 'The server in the exported kubeconfig.',
-      example: 'https://my-vcluster.vcluster-my-vcluster',
+      ...defineServerExample(),
       when: isInternalOnly,
     },
     {

@@ -104,7 +104,7 @@ test('the binding keeps other manifests and other subjects', () => {
   expect(lens.write(binding, undefined)).toMatch(/name: ada\n$/)
 })
 
-test('Install creates both ConfigMaps first, and ends with the kubeconfig for users', () => {
+test('Install creates both ConfigMaps first, and takes the CA for users from the host cluster', () => {
   const config = clicked(signedIn(firstVisit()), 'audit-log: own')
   const steps = buildInstallSteps(getDownloadFormat('helm'), {
     ...viewOf(config),
@@ -116,6 +116,7 @@ test('Install creates both ConfigMaps first, and ends with the kubeconfig for us
   })
   const scripts = new Map(steps.map(({ id, script }) => [id, joinScriptParts(script)]))
   expect(scripts.get('prepare')).toMatch(/create namespace.*=audit-policy\.yaml.*=oidc-ca\.crt/s)
-  expect(steps.at(-1)?.id).toBe('users')
+  expect(steps.slice(-2).map(({ id }) => id)).toEqual(['users', 'connect'])
+  expect(scripts.get('users')).toMatch(/secret\/vc-my-vcluster.*cluster-ca\.crt &&/s)
   expect(scripts.get('users')).toContain('--exec-arg=--oidc-issuer-url=https://login.example.com')
 })

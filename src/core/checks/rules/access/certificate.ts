@@ -9,7 +9,7 @@ import type { JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
-import { editList, fix } from '../../engine/fixes.ts'
+import { editList, fix, editValue } from '../../engine/fixes.ts'
 
 // These rules check that the certificate of the virtual cluster's API server is valid for the hosts that
 // clients connect to. `extraSANs` is the setting that adds names (subject alternative names) to it.
@@ -34,6 +34,9 @@ const accessGuideLink = 'loft-sh/vcluster-docs manage/accessing-vcluster.mdx'
  * hyphen, so a domain such as `example.com` does not match.
  */
 const serviceHostPattern = /^[-a-z0-9]+(?:\.[a-z0-9]+-[-a-z0-9]+)?$/
+/** Matches the Service of a release in its default namespace: `team-a.vcluster-team-a`. */
+const releaseHostPattern = /^(?<name>[-a-z0-9]+)\.vcluster-\k<name>$/
+
 /** Matches the `/8` of `10.0.0.0/8`. */
 const ipRangeSuffixPattern = /\/\d+$/
 /** Matches the `a` of `a.example.com`. */
@@ -60,6 +63,13 @@ export const certificateRules: readonly Rule[] = [
         {
           chart: '0.36',
           ...buildKubeconfigExample({ additionalSecrets: [{ name: 'argocd', server: sampleServer }] }),
+        },
+        {
+          chart: '0.36',
+          release: { name: 'shop', namespace: 'team' },
+          ...buildKubeconfigExample({
+            additionalSecrets: [{ name: 'ci', server: 'https://blog.vcluster-blog' }],
+          }),
         },
       ],
       good: [
@@ -115,16 +125,32 @@ function checkKubeconfigServers(context: RuleContext): readonly RawFinding[] {
   )
   if (invalidServers.length === 0) return []
 
-  const missingHosts = new Set(invalidServers.map(({ host }) => host))
+  const missingHosts = new Set(
+    invalidServers.map(({ host }) => host).filter((host) => !releaseHostPattern.test(host)),
+  )
   const addHostsFix = fix.safe(
     t`Add it to the certificate`,
     editList.append(context, extraSansPath, ...missingHosts),
   )
-  return invalidServers.map(({ path, host }) => ({
-    paths: [path, extraSansPath],
-    message: t`The API server certificate does not include ${host}: add it to extraSANs.`,
-    fix: addHostsFix,
-  }))
+  return invalidServers.map(({ path, host }) =>
+    missingHosts.has(host)
+      ? {
+          paths: [path, extraSansPath],
+          message: t`The API server certificate does not include ${host}: add it to extraSANs.`,
+          fix: addHostsFix,
+        }
+      : reportOtherRelease(context, { path, host }),
+  )
+}
+
+/** With that name in the certificate, the kubeconfig would still not reach this virtual cluster. */
+function reportOtherRelease({ release }: RuleContext, { path, host }: KubeconfigServer): RawFinding {
+  const server = `https://${release.name}.${release.namespace}`
+  return {
+    paths: [path],
+    message: t`${host} is the address of a virtual cluster with another name or namespace.`,
+    fix: fix.toConfirm(t`Use ${server}`, editValue.set(path, server)),
+  }
 }
 
 /**

@@ -4,6 +4,10 @@ import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { Rule, RuleContext, RawFinding, RuleExample } from '../../engine/rule.ts'
 import { fix, editValue, editList } from '../../engine/fixes.ts'
 import { t } from '../../../../i18n/index.ts'
+import { buildAddNamespacesFix, mayHaveNamespace } from '../manifests/init-needs.ts'
+import { parseDnsLabel } from '../../../text/formats/names.ts'
+import { resolveDistro } from '../../../cluster/topology/distro.ts'
+import { isReleaseNameOnlyDefault } from '../../engine/fix-safety.ts'
 
 // An exported kubeconfig can contain the token of a service account instead of the administrator's
 // certificate. `vcluster connect` reads the main kubeconfig, so a fault in that one locks out the owner.
@@ -62,6 +66,27 @@ export const exportedTokenRules: readonly Rule[] = [
     },
   },
   {
+    id: 'export-token-namespace',
+    severity: 'warning',
+    title: 'The namespace of a service account is not created',
+    why: 'vCluster creates the account for an exported kubeconfig, but not its namespace. It writes the kubeconfig only once that exists.',
+    docs,
+    check: (context) =>
+      listAccounts(context.values).flatMap(({ path, name }) => {
+        const namespace = read.string(context.values, [...path, 'namespace'])
+        if (!parseDnsLabel(namespace).ok || mayHaveNamespace(context.values, namespace)) return []
+        return {
+          paths: [[...path, 'namespace']],
+          message: t`No kubeconfig is written for the account ${name} unless the namespace ${namespace} exists in the virtual cluster.`,
+          fix: buildAddNamespacesFix(context, [namespace]),
+        }
+      }),
+    examples: {
+      bad: [accountExample({ ...administrator, namespace: 'ci' })],
+      good: [accountExample(administrator), accountExample({ ...administrator, namespace: 'default' })],
+    },
+  },
+  {
     id: 'export-token-owner',
     severity: 'warning',
     title: 'The owner loses administrator access',
@@ -69,7 +94,10 @@ export const exportedTokenRules: readonly Rule[] = [
     docs,
     check: checkOwnerAccess,
     examples: {
-      bad: [accountExample({ name: 'ci', clusterRole: 'view' }), accountExample({ name: 'default' })],
+      bad: [
+        accountExample({ name: 'ci', clusterRole: 'view' }),
+        { ...accountExample({ name: 'default' }), release: { name: 'shop', namespace: 'team' } },
+      ],
       good: [accountExample(administrator)],
     },
   },
@@ -80,7 +108,9 @@ export const exportedTokenRules: readonly Rule[] = [
     title: 'The API server rejects the exported token',
     why: 'vCluster issues it for the audiences of cluster.local, whatever the cluster domain is.',
     docs,
-    check({ values }) {
+    check({ values, chartMinor }) {
+      // vCluster does not pass the domain to k3s, which therefore keeps the audiences of cluster.local.
+      if (resolveDistro(values, chartMinor) === 'k3s') return []
       const domain = read.string(values, domainPath)
       const accounts = listAccounts(values)
       const hasOwnAudiences = read
@@ -101,7 +131,17 @@ export const exportedTokenRules: readonly Rule[] = [
     },
     examples: {
       bad: [accountExample(administrator, otherDomain)],
-      good: [accountExample(administrator), { overrides: otherDomain }],
+      good: [
+        accountExample(administrator),
+        { overrides: otherDomain },
+        {
+          ...accountExample(administrator, {
+            ...otherDomain,
+            controlPlane: { distro: { k3s: { enabled: true } } },
+          }),
+          chart: '0.30',
+        },
+      ],
     },
   },
 ]
@@ -145,14 +185,25 @@ function checkOwnerAccess(context: RuleContext): readonly RawFinding[] {
     ...settings
   } = read.object(overrides, ['exportKubeConfig'])
   if (chartMinor < 24 || legacySecret) return [finding]
+  // Without a server, the kubeconfig points to localhost.
+  const { name, namespace } = context.release
+  const serviceUrl = isReleaseNameOnlyDefault(context) ? '' : `https://${name}.${namespace}`
+  const server = read.string(settings, ['server']) || serviceUrl
+  const serverAdvice = server
+    ? ''
+    : ` ${t`Then set the server of the new Secret, such as https://NAME.NAMESPACE.`}`
   const edits = [
-    editList.append(context, additionalSecretsPath, { name: `${account.name}-kubeconfig`, ...settings }),
+    editList.append(context, additionalSecretsPath, {
+      name: `${account.name}-kubeconfig`,
+      ...settings,
+      ...(server && { server }),
+    }),
     editValue.unset(mainAccountPath),
   ]
   return [
     {
       ...finding,
-      message: `${finding.message} ${t`If you move the token, everyone who reads the main Secret gets full access.`}`,
+      message: `${finding.message} ${t`If you move the token, everyone who reads the main Secret gets full access.`}${serverAdvice}`,
       fix: fix.toConfirm(t`Move it to additionalSecrets`, ...edits),
     },
   ]

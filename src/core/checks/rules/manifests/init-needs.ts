@@ -240,13 +240,25 @@ function checkMissingNamespaces(context: RuleContext): readonly RawFinding[] {
  * Builds a fix that puts the namespaces in front of the manifests. The text of the manifests stays as the
  * user wrote it.
  */
-function buildAddNamespacesFix(context: RuleContext, namespaces: readonly string[]): Fix {
+export function buildAddNamespacesFix(context: RuleContext, namespaces: readonly string[]): Fix {
   const writtenValues = context.overridesAsWritten ?? context.values
   const existingText = read.string(writtenValues, initManifestPaths.manifests).replace(/^---\n/, '')
   const documents = namespaces.map(buildNamespaceManifest)
   if (existingText !== '') documents.push(existingText)
   const edit = editValue.set(initManifestPaths.manifests, documents.join('---\n'))
   return fix.toConfirm(t`Add the missing namespaces`, edit)
+}
+
+/** Checks whether a new virtual cluster has a namespace, or may get it from its init manifests or charts. */
+export function mayHaveNamespace(values: JsonObject, namespace: string): boolean {
+  return (
+    systemNamespaces.includes(namespace) ||
+    mayManifestsHideObjects(values) ||
+    listInitObjects(values).some(({ kind, name }) => kind === 'Namespace' && name === namespace) ||
+    read
+      .objectList(values, initManifestPaths.helm)
+      .some((chart) => read.string(chart, ['release', 'namespace']) === namespace)
+  )
 }
 
 /** Finds the objects that are applied while their namespace does not exist. */

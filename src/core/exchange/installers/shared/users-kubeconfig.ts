@@ -3,8 +3,15 @@ import type { ListFromValues, PostInstallStep } from '../../../cluster/needs/pre
 import { apiServerMountedFiles, readApiServerFlag } from '../../../cluster/topology/api-flags.ts'
 import { findApiDnsName } from '../../../cluster/topology/network/api-name.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { formatCommandText, redirectToFile, type ShellOption } from '../../../text/shell/command.ts'
+import {
+  buildShellCommand,
+  redirectToFile,
+  type PrintedCommand,
+  type ShellOption,
+} from '../../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
+import type { Release } from '../../../config.ts'
+import { chainCommands } from '../../../text/shell/compose.ts'
 
 // The install step for a virtual cluster with OIDC: it writes the kubeconfig that the administrator hands to
 // users.
@@ -33,10 +40,15 @@ export const buildOidcKubeconfigSteps: ListFromValues<PostInstallStep> = (values
   return [
     {
       id: 'users',
-      runsInVirtualCluster: true,
+      runsInVirtualCluster: false,
       title: t`Create the kubeconfig for users`,
       note: formatNote(values, serverUrl),
-      commands: listKubeconfigCommands(release.name, serverUrl ?? placeholderServerUrl, loginArguments),
+      commands: [
+        chainCommands(
+          buildSaveCaCommand(values, release),
+          ...listKubeconfigCommands(release.name, serverUrl ?? placeholderServerUrl, loginArguments),
+        ).text,
+      ],
     },
   ]
 }
@@ -72,7 +84,7 @@ function formatNote(values: JsonObject, serverUrl: string | null): string {
   const hasCustomIssuerCa = readApiServerFlag(values, apiServerMountedFiles.issuerCa.flagName) !== ''
   const hasGroupsClaim = readApiServerFlag(values, '--oidc-groups-claim') !== ''
   const sentences = [
-    t`Run this while connected. Users need the file and the kubectl plugin oidc-login (kubelogin), and your provider must allow the redirect to http://localhost:8000.`,
+    t`Run this on the host cluster. Users need the file and the kubectl plugin oidc-login (kubelogin), and your provider must allow the redirect to http://localhost:8000.`,
   ]
   if (serverUrl === null) sentences.push(t`Replace ADDRESS with the address at which users reach the API.`)
   if (hasCustomIssuerCa) sentences.push(t`Their computers must trust the CA of the issuer.`)
@@ -81,38 +93,50 @@ function formatNote(values: JsonObject, serverUrl: string | null): string {
   return sentences.join(' ')
 }
 
+/** Only the host cluster has these Secrets, so the wrong context gives an error instead of another CA. */
+function buildSaveCaCommand(values: JsonObject, { name, namespace }: Release): PrintedCommand {
+  // vCluster leaves the CA out of an insecure kubeconfig.
+  const [secret, key] = read.isTrue(values, splitDottedPath('exportKubeConfig.insecure'))
+    ? [`${name}-certs`, 'ca.crt']
+    : [`vc-${name}`, 'certificate-authority']
+  return buildShellCommand(
+    'kubectl get',
+    `secret/${secret}`,
+    ['--namespace', namespace],
+    ['--output', `go-template={{index .data "${key}" | base64decode}}`],
+    redirectToFile(clusterCaFile),
+  )
+}
+
 function listKubeconfigCommands(
   clusterName: string,
   serverUrl: string,
   loginArguments: readonly string[],
-): string[] {
+): PrintedCommand[] {
   return [
-    formatCommandText(
-      'kubectl get',
-      'configmap/kube-root-ca.crt',
-      ['--namespace', 'default'],
-      ['--output', String.raw`jsonpath={.data.ca\.crt}`],
-      redirectToFile(clusterCaFile),
-    ),
-    formatConfigCommand(
+    buildConfigCommand(
       'set-cluster',
       clusterName,
       ['--server', serverUrl],
       ['--certificate-authority', clusterCaFile],
       ['--embed-certs'],
     ),
-    formatConfigCommand(
+    buildConfigCommand(
       'set-credentials',
       'oidc',
       ['--exec-api-version', 'client.authentication.k8s.io/v1beta1'],
       ['--exec-command', 'kubectl'],
       ...loginArguments.map((argument): ShellOption => ['--exec-arg', argument]),
     ),
-    formatConfigCommand('set-context', clusterName, ['--cluster', clusterName], ['--user', 'oidc']),
-    formatConfigCommand('use-context', clusterName),
+    buildConfigCommand('set-context', clusterName, ['--cluster', clusterName], ['--user', 'oidc']),
+    buildConfigCommand('use-context', clusterName),
   ]
 }
 
-function formatConfigCommand(verb: string, entryName: string, ...options: readonly ShellOption[]): string {
-  return formatCommandText(`kubectl config ${verb}`, entryName, ['--kubeconfig', kubeconfigFile], ...options)
+function buildConfigCommand(
+  verb: string,
+  entryName: string,
+  ...options: readonly ShellOption[]
+): PrintedCommand {
+  return buildShellCommand(`kubectl config ${verb}`, entryName, ['--kubeconfig', kubeconfigFile], ...options)
 }
