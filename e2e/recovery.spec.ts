@@ -17,15 +17,22 @@ async function openValues(page: Page, text: string) {
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('The namespace is gone')
 }
 
+async function pasteError(page: Page) {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.goto('./#broken')
+  await page
+    .getByRole('main')
+    .getByRole('textbox')
+    .fill('Error from server (NotFound): namespaces "payments" not found')
+  await page.getByRole('button', { name: 'Find the cause' }).click()
+}
+
 test('a pasted error leads to the recovery of that namespace, with one branch at a time', async ({
   page,
 }) => {
   const main = page.getByRole('main')
   const steps = main.getByRole('heading', { level: 3 })
-  await page.emulateMedia({ reducedMotion: 'reduce' })
-  await page.goto('./#broken')
-  await main.getByRole('textbox').fill('Error from server (NotFound): namespaces "payments" not found')
-  await page.getByRole('button', { name: 'Find the cause' }).click()
+  await pasteError(page)
   await page.getByRole('button', { name: 'Start the recovery' }).click()
   await expect(main).toContainText('claims= payments/')
   await expect(page.locator('body')).not.toContainText(/my-vcluster|helm install|Next: /)
@@ -34,8 +41,9 @@ test('a pasted error leads to the recovery of that namespace, with one branch at
   await expect(main).toContainText('The open values are for shop in staging')
   await expect(main).not.toContainText('helm install')
   await openValues(page, formatBackupValues('payments'))
+  await page.getByRole('radio', { name: /files on this computer/ }).check()
   await expect(steps).toHaveCount(2)
-  await page.getByRole('radio', { name: 'No' }).check()
+  await page.getByRole('radio', { name: 'No', exact: true }).check()
   await expect(steps).toHaveText([/Copy/, /Choose/, /Prepare/, /Install/, /Restore/])
   await expect(main.locator('pre:visible', { hasText: 'helm install' })).toContainText(/0\.36\.0.*payments/s)
   await expect(main.getByText('Reserve the chosen volumes')).toBeVisible()
@@ -91,4 +99,52 @@ test('values that are entered again need a confirmation, and embedded etcd leads
   await page.getByRole('button', { name: 'Go to Restore' }).click()
   await expect(page.getByRole('heading', { name: 'Restore', exact: true })).toBeFocused()
   await expect(back).toBeHidden()
+})
+
+test('without the values file, the URL of a bucket leads to the restore of one of its backups', async ({
+  page,
+}) => {
+  const main = page.getByRole('main')
+  const steps = main.getByRole('heading', { level: 3 })
+  const confirmation = page.getByRole('checkbox', { name: /had this version/ })
+  await pasteError(page)
+  await page.getByRole('button', { name: 'Start the recovery' }).click()
+  await page.getByLabel('Name', { exact: true }).fill('shop')
+  await page.getByRole('button', { name: 'Enter them again' }).click()
+  await page.getByRole('link', { name: 'Back to the recovery' }).click()
+  await confirmation.check()
+
+  await page.getByRole('radio', { name: /S3 bucket/ }).check()
+  await page.getByLabel('Bucket URL').fill('s3://acme/$(id)')
+  await expect(page.getByLabel('Bucket URL')).toHaveAccessibleDescription(/Enter a URL/)
+  await expect(main).not.toContainText('rclone copy')
+  await page.getByLabel('Bucket URL').fill('s3://acme/backups')
+  await page.getByLabel('S3 server').pressSequentially('https://s3.corp.example')
+  await page.getByRole('radio', { name: 'No', exact: true }).check()
+  await page.reload()
+
+  // A change of the values would have ended the confirmation.
+  await expect(confirmation).toBeChecked()
+  await expect(steps).toHaveText([/Copy/, /Choose/, /Prepare/, /Install/, /Restore/])
+  await expect(main).toContainText(
+    /rclone copy :s3:acme\/backups\/payments\/ \.\/payments-backups.*--s3-endpoint=https:\/\/s3\.corp\.example/s,
+  )
+  await expect(main.getByText('./payments-backups/shop-DATE-TIME.db')).toBeVisible()
+  await expect(main.getByText('Stop etcd, replace its data with the snapshot')).toBeVisible()
+  await expect(main).toContainText('etcdutl snapshot restore "$BACKUP"')
+  await expect(main).not.toContainText('the name that the backup printed')
+  for (const width of [1440, 390]) {
+    await page.setViewportSize({ width, height: 900 })
+    await expectFit(page)
+  }
+})
+
+test('the context of a virtual cluster turns the recovery into Restore', async ({ page }) => {
+  await pasteError(page)
+  await expect(page.getByRole('button', { name: 'Start the recovery' })).toBeVisible()
+  await page.locator('main textarea').fill('vcluster_dev_team_kind')
+  await page.getByRole('button', { name: 'Find the cause' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('inside the virtual cluster')
+  await expect(page.getByRole('main')).toContainText(/Do not reinstall.*vcluster disconnect.*Restore/s)
+  await expect(page.getByRole('button', { name: 'Start the recovery' })).toBeHidden()
 })

@@ -1,4 +1,3 @@
-import { useId } from 'react'
 import {
   type Config,
   installerTraitsById,
@@ -8,13 +7,13 @@ import {
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button, ButtonLink } from '../../ui/Button.tsx'
-import { TextInput } from '../../ui/Field.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { type LostCluster, setLostCluster, updateRecovery, useRecovery } from '../base/routing/recovery.ts'
 import type { WizardState } from '../base/state/wizard-state.ts'
 import { enterValuesAgain, hashInstallation, leaveForForm, type ValuesStatus } from './lost-values.ts'
 import styles from './Recovery.module.css'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
+import { AnswerField } from './AnswerField.tsx'
 
 // The two questions that come before the steps of a recovery: which cluster is lost, and with which values.
 
@@ -50,23 +49,15 @@ function NameField({
   readonly field: keyof LostCluster
   readonly label: string
 }): React.JSX.Element {
-  const id = useId()
   const text = useRecovery((answers) => answers[field])
   const parsed = parseDnsLabel(text)
-  const error = parsed.ok || text === '' ? '' : parsed.reason
   return (
-    <div>
-      <label htmlFor={id}>{label}</label>
-      <TextInput
-        id={id}
-        mono
-        value={text}
-        invalid={error !== ''}
-        aria-describedby={`${id}-error`}
-        onChange={({ target }) => setLostCluster({ [field]: target.value.trim() })}
-      />
-      <small id={`${id}-error`}>{error}</small>
-    </div>
+    <AnswerField
+      label={label}
+      text={text}
+      error={parsed.ok ? null : parsed.reason}
+      onChange={(name) => setLostCluster({ [field]: name })}
+    />
   )
 }
 
@@ -85,7 +76,7 @@ export function ValuesQuestion({ state, status }: ValuesQuestionProps): React.JS
       <h2>{t`Which values did it have?`}</h2>
       <p>
         {status === 'missing'
-          ? t`You need them to reserve volumes, install and restore. Take them from Git, or from the file NAME-TIME.values.yaml of a backup. Otherwise, fill in the name and the namespace, and enter the values again.`
+          ? t`You need them to reserve volumes, install and restore. Take them from Git, or from the file that you saved in Install. A manual backup with Helm has them in NAME-TIME.values.yaml; scheduled backups do not. Without a file, fill in the name and the namespace, and enter the values again.`
           : t`The open values install vCluster ${state.catalog.chartVersion} with ${installerTitle}.`}
       </p>
       {status !== 'missing' && (

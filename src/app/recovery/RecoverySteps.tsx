@@ -20,19 +20,29 @@ import type { WizardState } from '../base/state/wizard-state.ts'
 import { RunbookBlocks } from '../runbook/RunbookBlocks.tsx'
 import { leaveForForm } from './lost-values.ts'
 import styles from './Recovery.module.css'
+import { BackupsQuestion, parseBackupLocation } from './BackupsQuestion.tsx'
 
 // The steps of a recovery. The screen shows those for the user's answers, and print and Markdown have all.
 
 export function RecoverySteps({ state }: { readonly state: WizardState }): React.JSX.Element {
   const { config, catalog, view } = state
   const { name, namespace } = config.release
-  const outcome = useRecovery((answers) => answers.outcome)
+  const answers = useRecovery()
+  const { outcome } = answers
+  const location = useMemo(() => parseBackupLocation(answers), [answers])
   const parts = useMemo(
     () =>
-      buildRecovery({ config, catalog, view, topology: deriveTopology(view.effectiveValues, catalog.minor) }),
-    [config, catalog, view],
+      buildRecovery(
+        { config, catalog, view, topology: deriveTopology(view.effectiveValues, catalog.minor) },
+        location,
+      ),
+    [config, catalog, view, location],
   )
   if (parts.length === 0) return <NoSteps state={state} />
+  const openQuestionIndex = parts.findIndex(
+    ({ locationChoices = [] }) =>
+      locationChoices.length > 0 && !locationChoices.some((kind) => kind === location?.kind),
+  )
   const title = t`Recover ${name} in ${namespace}`
   const section = { id: 'lost-namespace', title, blocks: parts.flatMap(({ blocks }) => blocks) }
   return (
@@ -47,14 +57,16 @@ export function RecoverySteps({ state }: { readonly state: WizardState }): React
         <Button size="small" onClick={() => window.print()}>{t`Print`}</Button>
         {describeRequiredShell()}
       </div>
-      {parts.map(({ blocks, outcomes, reveals }, index) => {
-        const isShown = outcomes?.some((needed) => needed === outcome) ?? true
+      {parts.map(({ blocks, outcomes, reveals, locationChoices = [] }, index) => {
+        const isReached = openQuestionIndex < 0 || index <= openQuestionIndex
+        const isShown = isReached && (outcomes?.some((needed) => needed === outcome) ?? true)
         return (
           // Parts have no other identity than their position.
           // oxlint-disable-next-line react/no-array-index-key
           <Fragment key={index}>
             <RunbookBlocks title={title} blocks={blocks} isOnlyPrinted={!isShown} />
-            {reveals === 'survival' && <SurvivalQuestion outcome={outcome} />}
+            {locationChoices.length > 0 && <BackupsQuestion choices={locationChoices} />}
+            {reveals === 'survival' && isShown && <SurvivalQuestion outcome={outcome} />}
             {reveals === 'completeness' && isShown && <CompletenessQuestion outcome={outcome} />}
           </Fragment>
         )

@@ -59,7 +59,7 @@ export function buildRestoreSection(context: RunbookContext): RunbookSection | n
 /** Only SQLite needs this section: the manual and the scheduled backups of etcd are restored alike. */
 export function buildScheduledRestoreSection(context: RunbookContext): RunbookSection | null {
   if (!hasScheduledSqliteBackups(context)) return null
-  const restoreBlocks = addRestoreSafeguards(context, buildScheduledRestoreBlocks(context))
+  const restoreBlocks = addRestoreSafeguards(context, buildFileRestoreBlocks(context))
   if (restoreBlocks.length === 0) return null
   return {
     id: 'restore-scheduled',
@@ -135,9 +135,8 @@ export function buildDataRestoreBlocks(context: RunbookContext): readonly Runboo
 export const buildStoreRestoreBlocks = (context: RunbookContext): readonly RunbookBlock[] =>
   context.dataVolume?.kind === 'emptyDir' ? [] : chooseProcedures(context).restore(context)
 
-/** Returns the same for the scheduled backup in the file `$BACKUP`; empty if there is no backup job. */
-export function buildScheduledRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
-  if (!findBackupCronJob(context)) return []
+/** Returns the same for the backup of SQLite or deployed etcd in the file `$BACKUP`. */
+export function buildFileRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
   return context.topology.store === 'sqlite'
     ? buildSqliteFileRestoreBlocks(context)
     : buildDeployedRestoreBlocks(context)

@@ -28,9 +28,11 @@ import { buildVerifySection } from './verify.ts'
 import { buildHostlessRunbookSections } from './without-host.ts'
 import { type Runbook, type RunbookSection, type SectionWriter, runbookBlock } from './write.ts'
 import { describeEngineLimit } from '../../core/text/go/helm-error.ts'
+import type { BackupLocation } from './lost-namespace/backup-location.ts'
 
 export { type RunbookBlock, type Runbook, type RunbookSection, runbookBlock } from './write.ts'
 export { getRecoveryTitle, type RecoveryPart } from './lost-namespace/sequence.ts'
+export type { BackupLocation } from './lost-namespace/backup-location.ts'
 export { buildListVolumesBlock } from './lost-namespace/surviving-volumes.ts'
 export { type RunbookInput } from './runbook-context.ts'
 export { formatRunbookMarkdown } from './markdown.ts'
@@ -90,9 +92,12 @@ export function buildRunbook(input: RunbookInput): Runbook {
 }
 
 /** Returns the section "The namespace is gone" in parts; none if the runbook lacks it. */
-export function buildRecovery(input: RunbookInput): readonly RecoveryPart[] {
+export function buildRecovery(
+  input: RunbookInput,
+  answer: BackupLocation | null = null,
+): readonly RecoveryPart[] {
   const context = collectRunbookContext(input)
-  return context && !planMachines(input.config) ? buildRecoveryParts(context) : []
+  return context && !planMachines(input.config) ? buildRecoveryParts(context, answer) : []
 }
 
 function buildHostedSections(context: RunbookContext): readonly RunbookSection[] {

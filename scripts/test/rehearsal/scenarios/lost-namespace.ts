@@ -125,7 +125,11 @@ async function recover(first: Stage, accident: Accident): Promise<void> {
     throw new Error(`${when}, the control plane has ${lacksCertificates ? 'the old' : 'new'} certificates`)
   if (job && !(await runJob(stage)).hasSucceeded) throw new Error(`${when}, the backup job fails`)
   if (lacksObjects) {
-    await followBlocks(stage.terminal, (await readRunbook(stage)).listCommands('restore'), safetyBackup)
+    const wayBack =
+      job?.store === 'sqlite'
+        ? runbook.listCommands('restore-scheduled')
+        : (await readRunbook(stage)).listCommands('restore')
+    await followBlocks(stage.terminal, wayBack, safetyBackup)
     await judge.expectData('after the way back', newest)
   }
 }

@@ -82,7 +82,12 @@ export async function followSequence(
     if (step === 7) {
       const { backup, failure } = await followBlocks(terminal, [text], safetyBackup)
       if (failure) throw new Error(`the backup of the surviving store failed with ${failure}`)
-      safetyBackup ??= backup
+      safetyBackup ??=
+        backup ??
+        terminal
+          .lastOutput()
+          .match(/(?<=^\.\/\S+\/)\S+$/gm)
+          ?.at(-1)
       continue
     }
     output = await runBlock(stage, text, knowledge)

@@ -14,10 +14,15 @@ const noAnswers = {
   confirmedHash: '',
   /** A `StoreOutcome`. */
   outcome: '',
+  /** The kind of a `BackupLocation`, and the fields of a bucket. */
+  location: '',
+  bucket: '',
+  endpoint: '',
+  region: '',
   /** `file` if opening values returns to the view, and `form` if the user has left it for the form. */
   awaits: '',
 }
-type RecoveryAnswers = typeof noAnswers
+export type RecoveryAnswers = typeof noAnswers
 export type LostCluster = Pick<RecoveryAnswers, 'name' | 'namespace'>
 
 const storageKey = 'vcluster-wizard.recovery'
@@ -32,7 +37,8 @@ export function updateRecovery(answers: Partial<RecoveryAnswers>): void {
   writeSessionStorage(storageKey, JSON.stringify(useRecovery.getState()))
 }
 
-export const setLostCluster = (names: Partial<LostCluster>): void => updateRecovery({ ...names, outcome: '' })
+export const setLostCluster = (names: Partial<LostCluster>): void =>
+  updateRecovery({ ...names, outcome: '', location: '' })
 
 /** Checks whether each of the names is empty, or that of the cluster. */
 const fitsCluster = ({ name, namespace }: LostCluster, cluster: Partial<LostCluster>): boolean =>

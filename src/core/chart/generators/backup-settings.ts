@@ -46,7 +46,7 @@ const claimLinePattern = /^(?! *#).*\bclaimName\b.*/m
  */
 const sizeCommentPattern = / # ?size: *(?<size>\d\S*)/
 
-const fixedUserId = 65532
+export const backupUserId = 65532
 
 const affinityKeyPattern = /\baffinity"?:/
 /** Matches the start of the line that gives the job the node selector of its store. */
@@ -180,10 +180,10 @@ function setEndpoint(manifest: string, endpoint: string): string {
 export function adaptBackupUser(manifest: string, { isOpenShift }: Pick<BackupJob, 'isOpenShift'>): string {
   const oldContext = read.object(readEmbeddedManifest(manifest).object, securityContextPath)
   const { runAsNonRoot, runAsUser, fsGroup, ...otherFields } = oldContext
-  const hasCustomId = [runAsUser, fsGroup].some((id) => id !== undefined && id !== fixedUserId)
+  const hasCustomId = [runAsUser, fsGroup].some((id) => id !== undefined && id !== backupUserId)
   const isChangedByUser = !runAsNonRoot || hasCustomId
   if (isChangedByUser) return manifest
-  const userFields: JsonObject = isOpenShift ? {} : { runAsUser: fixedUserId, fsGroup: fixedUserId }
+  const userFields: JsonObject = isOpenShift ? {} : { runAsUser: backupUserId, fsGroup: backupUserId }
   const newContext = { runAsNonRoot, ...userFields, ...otherFields }
   const singleLineStyle = { isJson: false, newlineWithIndent: null, indentStep: '' }
   const singleLineYaml = formatFlowValue(newContext, singleLineStyle)

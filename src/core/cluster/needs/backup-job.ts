@@ -121,7 +121,7 @@ export const listBackupJobSteps: ListFromValues<PostInstallStep> = (values, { re
     {
       id: 'save-certificates',
       title: t`Save the certificates`,
-      note: `${t`No backup contains them. If the namespace is lost, old kubeconfigs and tokens need this copy.`} ${describeSavedCertificates()}`,
+      note: `${t`No backup contains them. If the namespace is lost, old kubeconfigs and tokens need this copy.`} ${describeSavedCertificates()} ${t`Keep your values file with the certificates: a recovery needs it, and scheduled backups do not include it.`}`,
       commands: [runWithWorkFolder(...buildSaveCertificatesCommands(release)).text],
       runsInVirtualCluster: false,
     },

@@ -1,5 +1,4 @@
 import { t } from '../../../i18n/index.ts'
-import type { Workload } from '../../../core/cluster/topology/workloads.ts'
 import type { JsonObject } from '../../../core/text/json.ts'
 import {
   buildShellCommand,
@@ -34,33 +33,54 @@ import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { buildEnsureNamespaceCommands } from './namespace.ts'
 import { buildFindVolumesCommand } from './surviving-volumes.ts'
 import { getWorkFilePath, runWithWorkFolder } from '../../../core/text/shell/backup-files.ts'
+import {
+  type BackupLocation,
+  type BackupBucket,
+  readBackupClaim,
+  resolveVolumeJob,
+} from './backup-location.ts'
+import { chooseS3Provider } from '../../../core/chart/generators/backup-job.ts'
+import { describeOciDownload } from '../stores/snapshot-archive.ts'
 
 // Copies all scheduled backups to the user's machine. Nothing of the release may exist at that point, not
 // even the service account of the job.
 
 const volume = wordWithShellVariables('$volume')
 
-export function buildCopyBackupsBlocks(context: RunbookContext): readonly RunbookBlock[] {
-  const cronJob = findBackupCronJob(context)
+export function buildCopyBackupsBlocks(
+  context: RunbookContext,
+  location: BackupLocation | null,
+): readonly RunbookBlock[] {
+  if (location?.kind === 'none')
+    return [
+      runbookBlock.text(
+        t`There is nothing to copy. Your objects return only if the volume of the backing store survived.`,
+      ),
+    ]
+  const warning = runbookBlock.warning(
+    t`Do this first. Once you, Argo CD or Flux have installed the backup job again, it replaces these backups with those of an empty cluster.`,
+  )
+  const storeCheck = runbookBlock.text(
+    context.topology.store === 'sqlite'
+      ? t`These values use SQLite. If your backups end in .db, the lost cluster had deployed etcd: correct the values before you go on.`
+      : t`These values use deployed etcd. If your backups end in .tar.gz, the lost cluster had SQLite: correct the values before you go on.`,
+  )
+  if (location?.kind === 'bucket') return [warning, ...buildBucketBlocks(context, location), storeCheck]
+  if (location?.kind === 'volume') return [warning, ...buildVolumeBlocks(context), storeCheck]
   const copyByHand = runbookBlock.text(
     t`Find your backups from before the deletion, and keep a copy that nothing will overwrite.`,
   )
-  if (!cronJob) return [copyByHand]
-  const [container] = cronJob.containers
-  const readVariable = (name: string): string =>
-    read.string(
-      read.objectList(container, ['env']).findLast((item) => item['name'] === name),
-      ['value'],
-    )
-  const blocks = readVariable('BUCKET')
-    ? buildBucketBlocks(context, readVariable)
-    : buildVolumeBlocks(context, cronJob)
-  return [
-    runbookBlock.warning(
-      t`Do this first. Once you, Argo CD or Flux have installed the backup job again, it replaces these backups with those of an empty cluster.`,
-    ),
-    ...(blocks ?? [copyByHand]),
-  ]
+  if (location?.kind !== 'files') return findBackupCronJob(context) ? [warning, copyByHand] : [copyByHand]
+  const downloadHelp = context.topology.store === 'sqlite' ? [runbookBlock.text(describeOciDownload())] : []
+  return [copyByHand, ...downloadHelp, storeCheck]
+}
+
+/** Says which file to put into `$BACKUP`. */
+export function describeFileToRestore(context: RunbookContext, location: BackupLocation | null): string {
+  const file = `${context.config.release.name}-DATE-TIME${context.topology.store === 'sqlite' ? '.tar.gz' : '.db'}`
+  return location?.kind === 'bucket' || location?.kind === 'volume'
+    ? t`Replace NAME with a path that step 1 printed: the newest ${`${getLocalFolder(context)}/${file}`} from before the deletion. Its time is in UTC. The file of a manual backup works too.`
+    : t`Replace NAME with the path of your newest backup from before the deletion, such as ${`./${file}`}.`
 }
 
 const getLocalFolder = ({ config }: RunbookContext): string => `./${config.release.namespace}-backups`
@@ -87,14 +107,18 @@ const buildCopyBlock = (script: PrintedCommand): RunbookBlock =>
 
 function buildBucketBlocks(
   context: RunbookContext,
-  readVariable: (name: string) => string,
+  { url, endpoint, region, provider = chooseS3Provider(endpoint) }: BackupBucket,
 ): readonly RunbookBlock[] {
-  const serverOptions = ['provider', 'endpoint', 'region']
-    .map((name): ShellOption => [`--s3-${name}`, readVariable(`RCLONE_S3_${name.toUpperCase()}`)])
+  if (url === '')
+    return [
+      runbookBlock.text(t`Complete the fields of the bucket to get the command that copies its backups.`),
+    ]
+  const serverOptions = Object.entries({ provider, endpoint, region })
+    .map(([name, value]): ShellOption => [`--s3-${name}`, value])
     .filter(([, value]) => value !== '')
   const copyCommand = buildShellCommand(
     'rclone copy',
-    formatRcloneFolder(readVariable('BUCKET'), context.config.release.namespace),
+    formatRcloneFolder(url, context.config.release.namespace),
     getLocalFolder(context),
     ...serverOptions,
     ['--s3-env-auth'],
@@ -117,12 +141,11 @@ function buildBucketBlocks(
 
 /**
  * A surviving volume is read through a claim with another name: under its old one, a waiting job would mount
- * it at once, and delete backups. Returns null if the user has taken the claim out of the job.
+ * it at once, and delete backups.
  */
-function buildVolumeBlocks(context: RunbookContext, cronJob: Workload): readonly RunbookBlock[] | null {
-  const jobVolume = read.objectList(cronJob.podSpec, ['volumes']).find(({ name }) => name === 'backups')
-  const jobClaim = read.string(jobVolume, ['persistentVolumeClaim', 'claimName'])
-  if (!jobClaim) return null
+function buildVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const cronJob = resolveVolumeJob(context)
+  const jobClaim = readBackupClaim(cronJob)
   const copyClaim = `${jobClaim}-copy`
   const podSpec = detachFromRelease(context, cronJob.podSpec)
   const reader = buildReaderPod(context, { ...cronJob, podSpec }, wordWithShellVariables('$claim'))

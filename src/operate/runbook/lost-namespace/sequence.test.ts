@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 import { scratchMachine, type Texts } from '../../../core/text/shell/scratch-machine.setup.ts'
 import { sampleValues } from '../sample-values.fixture.ts'
-import { chaptersOf, withBackupJob } from '../stores/stand-ins.fixture.ts'
+import { chaptersOf, withBackupJob, commandsIn, factsOf } from '../stores/stand-ins.fixture.ts'
 import { runbookCase } from '../runbook-case.fixture.ts'
 import { buildRecovery } from '../runbook.ts'
+import { type BackupLocation, resolveVolumeJob } from './backup-location.ts'
+import { type JsonObject, asList } from '../../../core/text/json.ts'
 
 /**
  * The volume `old.CLAIM` is from that claim. A claim has `$BOUND.CLAIM`, and the old one once it is
@@ -128,4 +130,44 @@ test('with synced PersistentVolumes, a Pending claim is recreated, because reser
     await chaptersOf({ sync: { toHost: { persistentVolumes: { enabled: true } } } })
   ).chapter('lost-namespace')
   expect(words).toContain('recreate the claim without volumeName')
+})
+
+const listScripts = async (values: JsonObject, answer: BackupLocation | null) =>
+  commandsIn(buildRecovery(await factsOf(values), answer).flatMap(({ blocks }) => blocks)).join('\n')
+const bucket = { kind: 'bucket', url: 's3://old/a', endpoint: '', region: '' } as const
+const sqliteJob = withBackupJob({ store: 'sqlite' })
+
+test.each<[BackupLocation, string[]]>([
+  [bucket, [':s3:old/a/team/', 'unset VOLUMES', 'container://']],
+  [{ kind: 'volume' }, ['ls /backups', 'unset VOLUMES', 'container://']],
+  [{ kind: 'files' }, ['unset VOLUMES', 'container://']],
+  [{ kind: 'none' }, []],
+])('without a job, the answer %j selects the copy and the restore', async (answer, expected) => {
+  expect(
+    (await listScripts({}, answer)).match(/:s3:[\w/]+|ls \/backups|^unset VOLUMES|container:\/\//gm) ?? [],
+  ).toEqual(expected)
+})
+
+test('a job outranks an earlier answer, and saves surviving SQLite without a registry', async () => {
+  expect(
+    (await listScripts(sqliteJob, bucket)).match(/:s3:|oci:|ls \/backups|create job|^unset VOLUMES/gm),
+  ).toEqual(['ls /backups', 'create job', 'ls /backups', 'unset VOLUMES'])
+})
+
+test('without a job, the volume is read with the claim, user and image that the job had', async () => {
+  const job = resolveVolumeJob(await factsOf(sqliteJob))
+  const {
+    name,
+    podLabels,
+    podSpec: { volumes, containers: _, ...podSpec },
+    containers,
+  } = resolveVolumeJob(await factsOf({}))
+  expect(job).toMatchObject({
+    kind: 'CronJob',
+    name,
+    podLabels,
+    podSpec,
+    containers: [{ ...containers[0], volumeMounts: expect.anything() }],
+  })
+  expect(job.podSpec['volumes']).toContainEqual(asList(volumes)[0])
 })

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import {
   addPauseIfNeeded,
-  buildScheduledRestoreBlocks,
+  buildFileRestoreBlocks,
   buildStoreRestoreBlocks,
   describeRestoredPrivateNodes,
   usesVolumeSnapshots,
@@ -14,7 +14,7 @@ import { isEffectiveSettingTrue, type RunbookContext } from '../runbook-context.
 import { buildBackupNamePrompt } from '../stores/procedure.ts'
 import { buildPutCertificatesBackBlocks } from '../stores/saved-certificates.ts'
 import { type RunbookBlock, type RunbookSection, runbookBlock, listProgramCalls } from '../write.ts'
-import { buildCopyBackupsBlocks } from './copy-backups.ts'
+import { buildCopyBackupsBlocks, describeFileToRestore } from './copy-backups.ts'
 import { buildRecreateNamespaceBlocks } from './namespace.ts'
 import {
   addReusedStoreGuard,
@@ -27,6 +27,8 @@ import { matchesProgramCall, commandAfterDoubleDash } from '../../../core/text/s
 import { buildConnectCommand } from '../../../core/exchange/installers/shared/commands.ts'
 import { shellCode } from '../../../core/text/shell/compose.ts'
 import { getConfiguredInstaller } from '../../../core/exchange/installers/tools.ts'
+import { type BackupLocation, listLocationChoices, readBackupLocation } from './backup-location.ts'
+import { buildRunBackupJobBlock, findBackupCronJob } from '../stores/backup-job.ts'
 
 // The runbook's section "The namespace is gone": one sequence that needs no other section. What returns and
 // what is lost was measured with vCluster 0.37.0-rc.1.
@@ -40,6 +42,8 @@ export interface RecoveryPart {
   readonly outcomes?: readonly StoreOutcome[]
   /** What the user knows after this part. */
   readonly reveals?: 'survival' | 'completeness'
+  /** The answers to where the backups are. If there are any, the later parts depend on the user's choice. */
+  readonly locationChoices?: readonly BackupLocation['kind'][]
 }
 
 export const getRecoveryTitle = (): string => t`The namespace is gone`
@@ -50,13 +54,22 @@ export function buildLostNamespaceSection(context: RunbookContext): RunbookSecti
 }
 
 /** Returns none unless the backing store is SQLite or deployed etcd, and can be restored. */
-export function buildRecoveryParts(context: RunbookContext): readonly RecoveryPart[] {
+export function buildRecoveryParts(
+  context: RunbookContext,
+  answer: BackupLocation | null = null,
+): readonly RecoveryPart[] {
   const { store } = context.topology
   if (store !== 'sqlite' && store !== 'deployed-etcd') return []
-  const restoreBlocks = chooseRestoreBlocks(context)
+  const locationChoices = listLocationChoices(context)
+  const location = answer && locationChoices.includes(answer.kind) ? answer : readBackupLocation(context)
+  const restoreBlocks = chooseRestoreBlocks(context, location)
   if (restoreBlocks.length === 0) return []
   const parts: readonly RecoveryPart[] = [
-    { blocks: buildOpeningBlocks(context), reveals: 'survival' },
+    { blocks: buildOpeningBlocks(context), locationChoices },
+    {
+      blocks: [...buildCopyBackupsBlocks(context, location), ...buildFindStoreBlocks(context)],
+      reveals: 'survival',
+    },
     {
       outcomes: ['survived', 'incomplete'],
       blocks: [
@@ -72,8 +85,31 @@ export function buildRecoveryParts(context: RunbookContext): readonly RecoveryPa
       ],
     },
     { outcomes: ['lost', 'survived', 'incomplete'], blocks: buildPreparationBlocks(context) },
-    // Only a reader who sees both branches needs this.
-    { outcomes: [], blocks: [runbookBlock.text(t`If the backing store is lost, continue with step 9.`)] },
+    ...(location?.kind === 'none'
+      ? buildEndingWithoutBackup(context)
+      : buildEndingWithRestore(context, restoreBlocks)),
+  ]
+  return parts.map((part) => ({
+    ...part,
+    blocks: addWrongClusterGuards(
+      context,
+      addKubeContextGuards(context, part.blocks, { isAlreadyAsked: true }),
+    ),
+  }))
+}
+
+/** Only a reader who sees both branches needs this part. */
+const buildSkipPart = (stepNumber: number): RecoveryPart => ({
+  outcomes: [],
+  blocks: [runbookBlock.text(t`If the backing store is lost, continue with step ${stepNumber}.`)],
+})
+
+function buildEndingWithRestore(
+  context: RunbookContext,
+  restoreBlocks: readonly RunbookBlock[],
+): readonly RecoveryPart[] {
+  return [
+    buildSkipPart(9),
     { outcomes: ['survived', 'incomplete'], blocks: buildReuseStoreBlocks(context), reveals: 'completeness' },
     { outcomes: ['incomplete'], blocks: buildAllowRestoreBlocks(context) },
     {
@@ -88,21 +124,31 @@ export function buildRecoveryParts(context: RunbookContext): readonly RecoveryPa
       ],
     },
   ]
-  return parts.map((part) => ({
-    ...part,
-    blocks: addWrongClusterGuards(
-      context,
-      addKubeContextGuards(context, part.blocks, { isAlreadyAsked: true }),
-    ),
-  }))
+}
+
+function buildEndingWithoutBackup(context: RunbookContext): readonly RecoveryPart[] {
+  return [
+    buildSkipPart(7),
+    { outcomes: ['survived', 'incomplete'], blocks: buildReuseStoreBlocks(context) },
+    {
+      outcomes: ['lost'],
+      blocks: [
+        runbookBlock.step(7, t`Deploy your workloads again`),
+        runbookBlock.text(
+          t`Without its backing store or a backup, the virtual cluster is empty. Apply your objects again, from Git or with their Helm charts. A claim with its old name gets its reserved volume.`,
+        ),
+        ...buildFinalChecks(context),
+      ],
+    },
+  ]
 }
 
 function buildOpeningBlocks(context: RunbookContext): readonly RunbookBlock[] {
-  const claims = listDataClaims(context)
   return [
     ...runbookBlock.list([
       t`Deleting the namespace erased its volumes, including one with backups, unless the PersistentVolume had the reclaim policy Retain. "Retention policy" in Persistence does not prevent that.`,
-      t`Objects return from the volume of the backing store, which may lack some, or from a backup. Pods without a controller may be lost, and Services get new addresses.`,
+      t`If the volume of the backing store survived, you get your objects back from it, but some may be missing. Otherwise, you need a backup.`,
+      t`Pods without a controller may be lost, and Services get new addresses.`,
       t`Old kubeconfigs and tokens need the old certificates.`,
     ]),
     runbookBlock.text(
@@ -110,7 +156,12 @@ function buildOpeningBlocks(context: RunbookContext): readonly RunbookBlock[] {
     ),
     ...(context.context === undefined ? [buildKubeContextPrompt()] : []),
     runbookBlock.step(1, t`Copy the backups to a safe place`),
-    ...buildCopyBackupsBlocks(context),
+  ]
+}
+
+function buildFindStoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  const claims = listDataClaims(context)
+  return [
     runbookBlock.step(2, t`Choose among the volumes that survived`),
     buildListVolumesBlock(context.config.release.namespace, context.context),
     runbookBlock.text(
@@ -181,6 +232,11 @@ function buildReuseStoreBlocks(context: RunbookContext): readonly RunbookBlock[]
       buildConnectCommand(context.config, listObjects),
       t`This only reads. Compare the lists with what you had deployed. A pod that does not start may lack a Secret, a ConfigMap or a claim. Running pods do not prove that their Services exist.`,
     ),
+    ...runbookBlock.list([
+      t`Repeat this after a minute: the controllers start later than the pod. Until then, an intact claim may be Pending.`,
+      t`An object that is Terminating counts as missing. Wait until it is gone before you apply it again.`,
+      t`kubectl prints no table for a kind without objects. If no name begins with secret/, all Secrets are missing.`,
+    ]),
     runbookBlock.text(
       t`If something is missing, first apply it again, from Git or with its Helm chart. That keeps all later changes, and a claim with its old name gets its reserved volume. A chart may generate a new password, which does not fit the old data.`,
     ),
@@ -195,7 +251,7 @@ function buildAllowRestoreBlocks(context: RunbookContext): readonly RunbookBlock
     runbookBlock.warning(
       t`A restore brings back the objects of an older backup, but loses all later changes. The backup that you take now is your only way back.`,
     ),
-    ...buildStoreBackupBlocks(context),
+    ...buildSafetyBackupBlocks(context),
     runbookBlock.step(8, t`Allow the restore`),
     runbookBlock.introduction(
       t`The restore refuses to overwrite a chosen volume. Only if the backup above has succeeded, run:`,
@@ -204,12 +260,34 @@ function buildAllowRestoreBlocks(context: RunbookContext): readonly RunbookBlock
   ]
 }
 
-function chooseRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
-  const scheduledBlocks = buildScheduledRestoreBlocks(context)
-  if (scheduledBlocks.length > 0) {
-    const note = t`Replace NAME with the path of the newest copy from before the deletion, as step 1 printed it. The file of a manual backup works too.`
-    return [buildBackupNamePrompt(note), ...scheduledBlocks]
+/** A manual snapshot of SQLite needs a registry or a bucket, which the user may not have. */
+function buildSafetyBackupBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  if (context.topology.store !== 'sqlite') return buildStoreBackupBlocks(context)
+  const jobLocation = readBackupLocation(context)
+  if (jobLocation) {
+    return [
+      buildRunBackupJobBlock(context),
+      ...buildCopyBackupsBlocks(context, jobLocation).filter(({ kind }) => kind === 'command'),
+      runbookBlock.text(
+        t`The newest copy is now that of the surviving store. Keep it, and choose the older file from before the deletion in step 9.`,
+      ),
+    ]
   }
+  const jobAdvice = runbookBlock.text(
+    t`If you have no place for a snapshot, choose backups to a volume in Persistence, create their claim as in step 3, and upgrade the release. This step then uses the backup job.`,
+  )
+  const canAddJob = listLocationChoices(context).length > 0
+  return [...(canAddJob ? [jobAdvice] : []), ...buildStoreBackupBlocks(context)]
+}
+
+function chooseRestoreBlocks(
+  context: RunbookContext,
+  location: BackupLocation | null,
+): readonly RunbookBlock[] {
+  const isFile = location ? location.kind !== 'volume-snapshots' : findBackupCronJob(context) !== undefined
+  const fileBlocks = isFile ? buildFileRestoreBlocks(context) : []
+  if (fileBlocks.length > 0)
+    return [buildBackupNamePrompt(describeFileToRestore(context, location)), ...fileBlocks]
   const manualBlocks = buildStoreRestoreBlocks(context)
   if (manualBlocks.length === 0 || !usesVolumeSnapshots(context)) return manualBlocks
   return [

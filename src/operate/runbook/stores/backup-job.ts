@@ -51,6 +51,13 @@ export function findBackupCronJob({ rendered, topology: { store } }: RunbookCont
     .find(({ podLabels }) => podLabels['app'] === backupAppLabels[store])
 }
 
+export const buildRunBackupJobBlock = ({ config }: RunbookContext): RunbookBlock =>
+  runbookBlock.titledCommand(
+    t`Run the backup job now`,
+    buildBackupTrialScript(config.release),
+    describeBackupTrialResult(),
+  )
+
 /** Returns commands that show whether scheduled backups work; empty if there is no backup job. */
 export function buildScheduledBackupChecks(context: RunbookContext): readonly RunbookBlock[] {
   const cronJob = findBackupCronJob(context)
@@ -62,11 +69,7 @@ export function buildScheduledBackupChecks(context: RunbookContext): readonly Ru
       kubectl(context, 'get', `cronjob/${cronJob.name}`, ['--output', columns]),
       t`SUCCEEDED should be later than STARTED. If it is not, look at the pods with the label app=${cronJob.podLabels['app'] ?? ''}.`,
     ),
-    runbookBlock.titledCommand(
-      t`Run the backup job now`,
-      buildBackupTrialScript(context.config.release),
-      describeBackupTrialResult(),
-    ),
+    buildRunBackupJobBlock(context),
     runbookBlock.text(t`For a backup on your own machine, continue below.`),
   ]
 }

@@ -58,7 +58,7 @@ export function buildArchiveCheckCommands({
   return [checksumCheck, requireNonEmptyBackup(printContentCommand)]
 }
 
-const describeOciDownload = (): string =>
+export const describeOciDownload = (): string =>
   t`To download from a registry, run "oras pull ADDRESS", without oci:// in the address. It writes a file named etcd.`
 
 /** Returns the instructions to download a new snapshot, and check that it is complete. */
