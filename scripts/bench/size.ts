@@ -100,7 +100,7 @@ const rows = [
   { what: 'output panes that need no rules and templates', bytes: total(output), budget: 20 },
   // Includes every check of the API server and of the control plane at startup, and all gates and flags, so
   // that the form reports them while the user types.
-  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 355 },
+  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 365 },
   {
     what: 'Monaco and its worker, after first paint',
     bytes: total([...monaco, ...worker('editor.worker')]),

@@ -41,7 +41,9 @@ const draftOf = (id: string) => readConfig(saved.find((line) => line.id === id)?
 const findingsOf = (config: Config, id: string) => viewOf(config).findings.filter(({ rule }) => rule === id)
 
 test.each(saved)('the draft, link and address $id open whole', ({ id, draft, link, address }) => {
-  expect(toStoredConfig(draftOf(id))).toEqual(draft)
+  // The ID of a confirmed export Role gains its account.
+  const migrated: unknown = JSON.parse(JSON.stringify(draft).replace(/"export-role\/[^"]+/, '$&/vc-shop'))
+  expect(toStoredConfig(draftOf(id))).toEqual(migrated)
   for (const { fragment, ...meaning } of [link, address]) {
     const decoded = decodeLink(fragment, defaultConfig)
     // The recordings have the field names of their time.
@@ -100,6 +102,14 @@ test.each([
   // SQLite has no budgets, so the click writes those of today.
   const { overrides } = clicked(draftOf(id), 'store: deployed-etcd')
   expect(withoutBudgetManifest(overrides, 'coredns')).toEqual(draftOf(before).overrides)
+})
+
+test('a draft of 1.8.0 keeps all its confirmations', () => {
+  const draft = draftOf('confirmed of 1.8.0')
+  expect(viewOf(draft).manualHostChecks.map(({ id }) => id)).toEqual(
+    expect.arrayContaining([...draft.confirmedChecks]),
+  )
+  expect(findingsOf(draft, 'export-secret-access')).toEqual([])
 })
 
 test('a draft of 1.6.0 that left etcd for SQLite returns to its values, with the backup job', () => {

@@ -45,7 +45,7 @@ test('says what was decided, also to a reader who has only the values', () => {
     ### Operation
 
     - **Memory:** Estimated for up to 250 pods
-      - **Prometheus alerts:** On
+    - **Prometheus alerts:** On
     - **Scheduled backups:** Hourly to S3, 14 kept
     - **Access:** Internal only
     - **Workloads:** Pods and Services
