@@ -4,8 +4,8 @@ import { t } from '../../i18n/index.ts'
 import type { BackupLocation } from '../../operate/runbook/runbook.ts'
 import { Panel } from '../../ui/Panel.tsx'
 import { type RecoveryAnswers, updateRecovery, useRecovery } from '../base/routing/recovery.ts'
-import { AnswerField } from './AnswerField.tsx'
 import styles from './Recovery.module.css'
+import { StackedTextField } from '../base/components/StackedTextField.tsx'
 
 // Asks where the backups are. The answer selects commands, and changes no values.
 
@@ -62,27 +62,31 @@ export function BackupsQuestion({
 function BucketFields(): React.JSX.Element {
   const answers = useRecovery()
   const bindField = (field: (typeof bucketFields)[number], error: string) => ({
-    text: answers[field],
-    error: backupSettingPatterns[field].test(answers[field]) ? null : error,
-    onChange: (text: string) => updateRecovery({ [field]: text }),
+    value: answers[field],
+    error: answers[field] === '' || backupSettingPatterns[field].test(answers[field]) ? null : error,
+    onChange: ({ target }: React.ChangeEvent<HTMLInputElement>) =>
+      updateRecovery({ [field]: target.value.trim() }),
   })
   return (
     <>
       <p>{t`Enter the URL that the backup job had, without its subfolder "${answers.namespace}". For Amazon S3, leave the server empty.`}</p>
       <div className={styles['names']}>
-        <AnswerField
+        <StackedTextField
           label={t`Bucket URL`}
           placeholder="s3://BUCKET/FOLDER"
           {...bindField('bucket', t`Enter a URL such as s3://my-bucket/backups.`)}
         />
-        <AnswerField
+        <StackedTextField
           label={t`S3 server`}
           {...bindField(
             'endpoint',
             t`Enter a URL such as https://s3.corp.example, without a login or a path.`,
           )}
         />
-        <AnswerField label={t`Region`} {...bindField('region', t`Enter a region such as eu-central-1.`)} />
+        <StackedTextField
+          label={t`Region`}
+          {...bindField('region', t`Enter a region such as eu-central-1.`)}
+        />
       </div>
     </>
   )

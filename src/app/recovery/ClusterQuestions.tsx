@@ -13,7 +13,7 @@ import type { WizardState } from '../base/state/wizard-state.ts'
 import { enterValuesAgain, hashInstallation, leaveForForm, type ValuesStatus } from './lost-values.ts'
 import styles from './Recovery.module.css'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
-import { AnswerField } from './AnswerField.tsx'
+import { StackedTextField } from '../base/components/StackedTextField.tsx'
 
 // The two questions that come before the steps of a recovery: which cluster is lost, and with which values.
 
@@ -52,11 +52,11 @@ function NameField({
   const text = useRecovery((answers) => answers[field])
   const parsed = parseDnsLabel(text)
   return (
-    <AnswerField
+    <StackedTextField
       label={label}
-      text={text}
-      error={parsed.ok ? null : parsed.reason}
-      onChange={(name) => setLostCluster({ [field]: name })}
+      value={text}
+      error={parsed.ok || text === '' ? null : parsed.reason}
+      onChange={({ target }) => setLostCluster({ [field]: target.value.trim() })}
     />
   )
 }

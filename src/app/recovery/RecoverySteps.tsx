@@ -1,5 +1,5 @@
 import { Fragment, useId, useMemo } from 'react'
-import { deriveTopology } from '../../core/index.ts'
+import { deriveTopology, describeRenderFailure } from '../../core/index.ts'
 import { describeRequiredShell } from '../../operate/runbook/markdown.ts'
 import {
   buildListVolumesBlock,
@@ -120,7 +120,7 @@ function NoSteps({ state: { config, view } }: { readonly state: WizardState }): 
       <Panel className={styles['question']}>
         <p>
           {rejection
-            ? t`The chart rejects this configuration: ${rejection.message}`
+            ? describeRenderFailure(rejection)
             : t`The further steps are only for SQLite and deployed etcd on volumes. Keep the volumes that survived, and back up an external store. Then install with the same values, and check your objects. If some are missing, apply them again, or restore a backup.`}
         </p>
         {rejection ? (

@@ -6,7 +6,7 @@ import {
   resolveInstaller,
   sha256,
 } from '../../core/index.ts'
-import { unreliableComparisonMarker } from '../../core/cluster/changes/index.ts'
+import { hasIncompleteRunningValues } from '../../core/cluster/changes/index.ts'
 import { type LostCluster, updateRecovery } from '../base/routing/recovery.ts'
 import { navigate } from '../base/routing/route.ts'
 import { initialConfig } from '../base/state/initial-config.ts'
@@ -37,7 +37,7 @@ export function assessOpenValues(state: WizardState, lost: LostCluster, confirme
 function isUnchangedRelease(config: Config): boolean {
   const { previous } = config.cluster
   if (!previous || previous.isPatched || isReleaseNameAssumed(config)) return false
-  if (config.confirmedChecks.includes(unreliableComparisonMarker)) return false
+  if (hasIncompleteRunningValues(config)) return false
   const { wrapper, areInputsKnown } = resolveInstaller(config)
   // The release may have had further values, in files that are not open.
   if (wrapper !== undefined || areInputsKnown === false) return false

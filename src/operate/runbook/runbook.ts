@@ -27,7 +27,7 @@ import { buildFirstPodSection, buildUpgradeSection } from './first-pod-and-upgra
 import { buildVerifySection } from './verify.ts'
 import { buildHostlessRunbookSections } from './without-host.ts'
 import { type Runbook, type RunbookSection, type SectionWriter, runbookBlock } from './write.ts'
-import { describeEngineLimit } from '../../core/text/go/helm-error.ts'
+import { describeRenderFailure } from '../../core/text/go/helm-error.ts'
 import type { BackupLocation } from './lost-namespace/backup-location.ts'
 
 export { type RunbookBlock, type Runbook, type RunbookSection, runbookBlock } from './write.ts'
@@ -109,7 +109,7 @@ function buildHostedSections(context: RunbookContext): readonly RunbookSection[]
 function buildNoRunbookSection({ view }: RunbookInput): RunbookSection {
   const [rejection] = view.helmRejections
   const reason = rejection
-    ? (describeEngineLimit(rejection) ?? t`The chart rejects this configuration: ${rejection.message}`)
+    ? describeRenderFailure(rejection)
     : t`The chart renders no control plane for this configuration.`
   return { id: 'missing', title: t`No runbook yet`, blocks: [runbookBlock.warning(reason)] }
 }

@@ -37,5 +37,5 @@ export {
 } from './unchecked-versions.ts'
 export { buildKubernetesVersionEdit } from './kubernetes-upgrade-path.ts'
 export { findDataLocation } from '../topology/data-location.ts'
-export { unreliableComparisonMarker } from '../secrets/left-out.ts'
+export { hasIncompleteRunningValues, unreliableComparisonMarker } from '../secrets/left-out.ts'
 export { convertOverrides } from '../../chart/catalog/convert-overrides.ts'
