@@ -115,6 +115,8 @@ export declare function init(
       readonly store?: 'sqlite' | 'deployed-etcd' | 'embedded-etcd' | 'external-etcd' | 'external-database'
       /** The number of nodes that may fail. */
       readonly failures?: 'none' | 'one' | 'two'
+      /** Sets the estimated memory for the next size: 250, 1,000, 2,500 or 5,000 pods. Needs shared nodes. */
+      readonly pods?: number
       readonly storageClass?: string
     },
 ): Promise<NewValues>
@@ -506,5 +508,10 @@ export declare function diagnose(
   text: string,
   options?: WithInstaller &
     WithCharts &
-    WithTeam & { readonly values?: Values; readonly name?: string; readonly namespace?: string },
+    WithTeam &
+    Pick<Release, 'chart'> & {
+      readonly values?: Values
+      readonly name?: string
+      readonly namespace?: string
+    },
 ): Promise<Diagnosis>
