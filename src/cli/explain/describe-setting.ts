@@ -23,7 +23,6 @@ import { documentedRules } from './documented-rules.ts'
 import { formatColumns } from '../safe-text.ts'
 import { type RuleSummary, summariseRule } from './summarise-rule.ts'
 import { listMemoryEstimateRows } from './memory-estimate.ts'
-import { sizeQuestion } from '../../wizard/steps/high-availability/size-question.ts'
 
 // The text that `explain PATH` prints about one setting of the chart: its title and help, facts such as its
 // type and default, the settings below it, and the rules that concern it.
@@ -146,7 +145,10 @@ function formatFact({ label, text }: SettingFact): string {
 
 function formatMemoryEstimate(path: Path): string {
   const table = formatTable('Estimated memory with shared nodes', listMemoryEstimateRows(path))
-  return table && `${table}  ${sizeQuestion.help}\n`
+  return (
+    table &&
+    `${table}  From one run with ordinary pods. CPU is not estimated.\n  Every 100 large CRDs add 0.6Gi to the control plane, and 64Mi to etcd.\n`
+  )
 }
 
 /** Lists the keys directly below a path that the selected chart version has. */

@@ -133,7 +133,8 @@ function explainSize(before: ConfigWithView, after: ConfigWithView): readonly st
     throw new UsageError(
       '--pods needs shared nodes: the memory was measured with pods that are synced to a host cluster',
     )
-  return [describeSize(after), describeLoweredMemory(before, after), sizeQuestion.help].filter(
+  const lowered = describeLoweredMemory(before, after)
+  return [describeSize(after), lowered && `With this size, ${lowered}.`, sizeQuestion.help].filter(
     (note) => note !== null,
   )
 }

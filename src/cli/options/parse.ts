@@ -15,8 +15,7 @@ interface AcceptedOption {
   readonly currentKey: string
 }
 
-/** Matches a whole number from 0 to 99999. */
-const countPattern = /^\d{1,5}$/
+const maxCount = 99_999
 
 /**
  * Reads the arguments of a command.
@@ -157,7 +156,7 @@ function toArgumentText(flag: string, item: unknown): string {
 }
 
 function parseCount(flag: string, text: string): number {
-  if (!countPattern.test(text))
-    throw new UsageError(`${flag} takes a whole number, not ${JSON.stringify(text)}`)
+  if (!/^\d+$/.test(text)) throw new UsageError(`${flag} takes a whole number, not ${JSON.stringify(text)}`)
+  if (Number(text) > maxCount) throw new UsageError(`${flag} ${text} is too large`)
   return Number(text)
 }

@@ -19,7 +19,7 @@ interface TargetChart {
   readonly hasSetting: (path: Path) => boolean
 }
 
-/** Lists the old settings at or below a path. A section has no new path: its keys went to different places. */
+/** Lists the old settings at or below a path. A section has no new path: its keys were split up. */
 export function listRenamedSettings(
   values: JsonObject,
   path: Path,

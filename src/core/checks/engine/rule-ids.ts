@@ -401,6 +401,7 @@ export const ruleIds = [
   'snapshots-unsupported',
   'spread-duplicate',
   'spread-few-zones',
+  'spread-label-keys-synced',
   'spread-needs-zones',
   'spread-selector-mismatch',
   'spread-values',

@@ -10,7 +10,7 @@ import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import { t } from '../../../../i18n/index.ts'
 import { toShortText } from '../../engine/wording.ts'
 
-// Compares the number of pods that the chart's quota allows with its other amounts, and with the memory limits.
+// Compares the number of pods that the chart's quota allows with its other amounts and the memory limits.
 
 const quotaPath = splitDottedPath('policies.resourceQuota.quota')
 
