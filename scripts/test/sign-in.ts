@@ -116,7 +116,7 @@ function mountFiles(config: Config): readonly string[] {
     }
   }
   const flags = read.list(config.overrides, splitDottedPath(apiServerArgsPath)) as readonly string[]
-  return flags.map((flag) => flag.replace('=/', `=${folder}/`))
+  return flags.map((flag) => flag.replace(/=\/(?!proc\/)/, `=${folder}/`))
 }
 
 async function startApi(port: number, flags: readonly string[]): Promise<void> {
