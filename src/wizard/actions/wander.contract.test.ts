@@ -42,6 +42,7 @@ import {
   viewOf,
 } from './wander.fixture.ts'
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
+import { mergeWarningsByCause } from '../../core/checks/engine/same-cause.ts'
 
 const numRuns = isExhaustive ? 100 : 3
 vi.setConfig({ testTimeout: 60_000 + numRuns * 2000 })
@@ -176,6 +177,7 @@ test('the volume and high availability follow the store, also past one that has 
 const related = [
   /^(?:preset|store|failures|volume|disruption-budgets)$/,
   /^(?:preset|failures|nodes-.*|zones-.*|api-access|scheme)$/,
+  /^(?:preset|pods)$/,
   /^(?:platform|scheme|api-access)$/,
   /^(?:distro|chart|kubernetes-minor)$/,
   /^(?:quota|default-limits)$/,
@@ -231,7 +233,11 @@ function fitsOrHasFix(config: Config, [step]: readonly [Move, Move]): Trial {
   if (!control || answer === undefined || !isValid(config)) return null
   const known = new Set([...faultsOf(config), ...asking])
   const next = control.click(config, answer)
-  const unfixable = faultsOf(next).filter((rule) => !known.has(rule) && !hasFix(next, rule))
+  // The page shows one warning for each cause.
+  const shown = new Set(mergeWarningsByCause(viewOf(next).findings).map(({ rule }) => rule))
+  const unfixable = faultsOf(next).filter(
+    (rule) => shown.has(rule) && !known.has(rule) && !hasFix(next, rule),
+  )
   return [`${control.name}: ${answer}`, unfixable, []]
 }
 
@@ -322,6 +328,7 @@ const hidesNothing = (config: Config): Trial => [
 
 /** Whether a setting has no control at all, or one that is on the page. */
 function isShown(config: Config, path: Path): boolean {
+  if (controlNamed(config, `synced/${path.join('.')}`)) return true
   const isFor = (entry: StepEntry) =>
     ('path' in entry ? [entry.path] : entry.paths).some((own) => isPathPrefix(own.split('.'), path))
   return shownEntries(inputOf(config)).some(isFor) || !allFieldSets.some(({ entries }) => entries.some(isFor))
