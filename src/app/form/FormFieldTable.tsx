@@ -44,7 +44,11 @@ export function FormFieldTable({ caption, table }: FormFieldTableProps): React.J
  * functions.
  */
 function findShownRowsAndColumns(table: FormTable, state: WizardState) {
-  const shownRows = table.rows.filter((row) => row.when?.(state.config, state.view) ?? true)
+  const shownRows = table.rows.filter(
+    (row) =>
+      (row.when?.(state.config, state.view) ?? true) &&
+      Object.values(row.cells).some((cell) => isCellShown(cell, state)),
+  )
   const shownColumns = table.columns.filter(({ id }) =>
     shownRows.some(({ cells }) => isCellShown(cells[id], state)),
   )

@@ -46,6 +46,14 @@ test('has no table with private nodes', async () => {
   expect(screen.queryByText('All synced resources')).toBeNull()
 })
 
+test('with private nodes, shows only the kinds that the file sets', async () => {
+  const overrides = { privateNodes: { enabled: true }, sync: { toHost: { ingresses: { enabled: true } } } }
+  await openPage({ at: 'workloads', config: { ...defaultConfig, overrides } })
+  act(() => goToSettingField(['sync', 'toHost', 'ingresses', 'enabled']))
+  expect(await screen.findByLabelText('Ingresses, To the host')).toBeTruthy()
+  expect(row('Services')).toBeNull()
+})
+
 test('opens the table for a finding, and shows it at its kind', async () => {
   act(() => useOpenTabAndSections.setState({ openSectionIds: new Set() }))
   const overrides = { sync: { toHost: { services: { enabled: false } } } }

@@ -122,7 +122,9 @@ export function buildSyncedKindQuestion(syncedKind: SyncedKind): QuestionEntry {
     paths: [syncedKind.path],
     title: titlesByDirection[syncedKind.direction],
     help: '',
-    when: syncsWorkloadsToHost,
+    // A switch that is in the file stays in view with private nodes, so that the user can take it out.
+    when: (config, view) =>
+      syncsWorkloadsToHost(config, view) || getAtPath(view.minimalOverrides, path) !== undefined,
     answers: ({ catalog }) => {
       if (!supportsSetting(catalog, path)) return []
       const onOffAnswers = [
