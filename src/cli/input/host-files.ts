@@ -70,7 +70,7 @@ export function createHostFactsLoader(io: ReadingIo): HostFactsLoader {
 }
 
 /**
- * Reads the facts from several files. If two list the same kind of object, the later one wins. `cause` says
+ * Reads the facts from several files. If two show the same fact, the later one wins. `cause` says
  * why the first file without facts has none, if it shows that.
  * @throws UsageError if a file cannot be read
  */

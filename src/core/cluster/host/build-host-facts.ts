@@ -7,10 +7,8 @@ import { findVirtualClusters } from './virtual-clusters.ts'
 // Turns the objects that were parsed from the output of kubectl into facts about the host cluster. Links and
 // drafts store the facts, so their field names cannot change.
 
-/**
- * Matches a taint of the host cluster's control-plane nodes, such as `node-role.kubernetes.io/control-plane`.
- */
-const controlPlaneTaintPattern = /control-plane|master/
+/** Matches a role or taint of the host's control-plane nodes: `node-role.kubernetes.io/control-plane`. */
+export const controlPlanePattern = /control-plane|master/
 
 /** Matches the start of a kubelet version such as `v1.35.2-eks-abc`. */
 const kubeletVersionPattern = /^v?1\.(?<minor>\d+)/
@@ -80,17 +78,19 @@ function toHostStorageClass(storageClass: ParsedHostObject<'StorageClass'>): Hos
 
 function toHostNode(node: ParsedHostObject<'Node'>): HostNode {
   const { name, zone, ready, roles, osImage, os, arch, version, machine, cpu, memory } = node
+  const schedulable = !isCordoned(node)
+  const taints = node.taints ?? null
   return {
     name,
     // AKS sets 0 on nodes without a zone.
     zone: zone === '0' ? null : zone,
     ready,
-    schedulable: !isCordoned(node),
+    schedulable,
     // Whether the node can run the control plane of a virtual cluster.
-    runsControlPlane: judgeWhetherNodeTakesPods(node),
+    runsControlPlane: judgeWhetherNodeTakesPods({ ready, schedulable, os, taints }),
     // Whether the node belongs to the control plane of the host cluster.
     isControlPlane: isHostControlPlaneNode(node),
-    taints: node.taints ?? null,
+    taints,
     ...(node.hasKarpenterLabel && { hasKarpenterLabel: true }),
     roles,
     osImage,
@@ -112,15 +112,17 @@ function isCordoned(node: ParsedHostObject<'Node'>): boolean {
 /** Some outputs state this directly. Otherwise the taints tell, if the output shows them. */
 function isHostControlPlaneNode(node: ParsedHostObject<'Node'>): boolean {
   if (node.isControlPlane !== undefined) return node.isControlPlane
-  return (node.taints ?? []).some(({ key }) => controlPlaneTaintPattern.test(key))
+  return (node.taints ?? []).some(({ key }) => controlPlanePattern.test(key))
 }
 
 /**
  * Judges whether a node takes ordinary Linux pods, and so can run the control plane of a virtual cluster.
  * Returns null if that depends on taints that the output does not show.
  */
-function judgeWhetherNodeTakesPods(node: ParsedHostObject<'Node'>): boolean | null {
-  if (!node.ready || isCordoned(node) || node.os === 'windows') return false
+export function judgeWhetherNodeTakesPods(
+  node: Pick<HostNode, 'ready' | 'schedulable' | 'os' | 'taints'>,
+): boolean | null {
+  if (!node.ready || !node.schedulable || node.os === 'windows') return false
   if (!node.taints) return null
   return node.taints.every(({ effect }) => effect === 'PreferNoSchedule')
 }
@@ -132,7 +134,7 @@ function isFakeNode({ isFake, memory, cpu, zone }: ParsedHostObject<'Node'>): bo
 }
 
 /** Returns the oldest and newest minor version of the nodes, such as `1.35` for `v1.35.2-eks-abc`. */
-function findKubeletMinorRange(nodes: readonly HostNode[]): HostFacts['kubernetes'] {
+export function findKubeletMinorRange(nodes: readonly HostNode[]): HostFacts['kubernetes'] {
   const kubeMinors: number[] = []
   for (const { version } of nodes) {
     const kubeMinor = Number(kubeletVersionPattern.exec(version ?? '')?.groups?.['minor'])

@@ -187,6 +187,48 @@ test('another text replaces the kinds that it lists, and keeps the others', () =
   })
 })
 
+const mergeTexts = (...texts: readonly string[]): HostFacts =>
+  texts.map(factsIn).reduce((facts, newFacts) => mergeHostFacts(facts, newFacts))
+
+const hostsWithTables = recorded
+  .filter(({ id }) => id.endsWith('/tables') && !id.startsWith('inside-virtual'))
+  .map(({ id }) => id.replace('/tables', ''))
+
+test.each(hostsWithTables)('%s: two outputs give the facts of one text with both, in either order', (id) => {
+  const [full, short] = [output(`${id}/host`), output(`${id}/tables`)]
+  const both = factsIn(`${full}\n\n${short}`)
+  expect(mergeTexts(full, short)).toEqual(both)
+  expect(mergeTexts(short, full)).toEqual(both)
+})
+
+test('a node that is back keeps its own taints and its version, and loses the taints of its state', () => {
+  const comeBack = (...keys: readonly string[]) => {
+    const spec = { taints: keys.map((key) => ({ key, effect: 'NoSchedule' })) }
+    const status = { nodeInfo: { kubeletVersion: 'v1.34.0' } }
+    const node = JSON.stringify({ kind: 'Node', metadata: { name: 'a' }, spec, status })
+    return mergeTexts(node, 'NAME   STATUS   ROLES\na      Ready    <none>')
+  }
+  expect(comeBack('node.kubernetes.io/unreachable', 'node.kubernetes.io/unschedulable')).toMatchObject({
+    nodes: [{ taints: [], runsControlPlane: true }],
+    kubernetes: { newest: '1.34' },
+  })
+  expect(comeBack('gpu').nodes).toMatchObject([{ taints: [{ key: 'gpu' }], runsControlPlane: false }])
+})
+
+test('a zone, role or default mark that the new output shows to be gone is gone', () => {
+  const print = (role: string, zone: string, name: string) =>
+    `NAME  STATUS  ROLES  ZONE\na  Ready  ${role}  ${zone}\n\n` +
+    `NAME  PROVISIONER  VOLUMEBINDINGMODE\n${name}  example.com/disk  Immediate`
+  expect(mergeTexts(print('master', 'z', 'b (default)'), print('<none>', '<none>', 'b'))).toMatchObject({
+    nodes: [{ zone: null, isControlPlane: false }],
+    storageClasses: [{ isDefault: false }],
+  })
+  const customColumns = 'NAME   PROVISIONER\nb      example.com/disk'
+  expect(mergeTexts(print('master', 'z', 'b (default)'), customColumns).storageClasses).toMatchObject([
+    { isDefault: true, binding: 'Immediate' },
+  ])
+})
+
 test('a text above the limits is rejected with a reason', () => {
   const tooLong = parseKubectlOutput('a'.repeat(16 * 1024 * 1024 + 1))
   expect(tooLong).toEqual({ ok: false, message: expect.stringContaining('16777216') as string })

@@ -1,5 +1,6 @@
+import { controlPlanePattern, findKubeletMinorRange, judgeWhetherNodeTakesPods } from './build-host-facts.ts'
 import { findPlatform } from './find-platform.ts'
-import type { HostFacts, RunningVirtualCluster } from './host-facts.ts'
+import type { HostFacts, HostNode, RunningVirtualCluster, Taint } from './host-facts.ts'
 
 // Merges the facts about a host cluster when the user pastes more output of kubectl.
 
@@ -14,10 +15,17 @@ export function mergeHostFacts(oldFacts: HostFacts, newFacts: HostFacts): HostFa
   if (isOtherCluster) return newFacts
   // A field is null if the new output did not show it.
   const knownNewFacts = Object.fromEntries(Object.entries(newFacts).filter(([, value]) => value !== null))
-  const facts: HostFacts = { ...oldFacts, ...knownNewFacts }
-  // The range of Kubernetes versions is that of the kubelets, so it must come from the same output as the
-  // nodes.
-  const kubeletVersionRange = newFacts.nodes ? newFacts.kubernetes : oldFacts.kubernetes
+  const facts: HostFacts = {
+    ...oldFacts,
+    ...knownNewFacts,
+    nodes: completeList(oldFacts.nodes, newFacts.nodes, completeNode),
+    storageClasses: completeStorageClasses(oldFacts.storageClasses, newFacts.storageClasses),
+    namespaces: completeList(oldFacts.namespaces, newFacts.namespaces, overlayShownFields),
+    limitRanges: completeList(oldFacts.limitRanges, newFacts.limitRanges, (oldRange, newRange) => ({
+      ...newRange,
+      limits: newRange.limits ?? oldRange.limits,
+    })),
+  }
   const unreadyNodeNames = new Set(facts.nodes?.filter(({ ready }) => !ready).map(({ name }) => name))
   const virtualClusters = facts.virtualClusters?.map((cluster) =>
     correctPodReadiness(cluster, unreadyNodeNames),
@@ -25,9 +33,65 @@ export function mergeHostFacts(oldFacts: HostFacts, newFacts: HostFacts): HostFa
   return {
     ...facts,
     platform: findPlatform(facts),
-    kubernetes: kubeletVersionRange,
+    kubernetes: newFacts.nodes ? findKubeletMinorRange(facts.nodes ?? []) : oldFacts.kubernetes,
     virtualClusters: virtualClusters ?? null,
   }
+}
+
+/** The new list says which objects exist. Each keeps the columns that the new output does not show. */
+function completeList<Item extends { readonly name: string; readonly namespace?: string }>(
+  oldItems: readonly Item[] | null,
+  newItems: readonly Item[] | null,
+  complete: (oldItem: Item, newItem: Item) => Item,
+): readonly Item[] | null {
+  if (!newItems) return oldItems
+  const getId = ({ namespace = '', name }: Item): string => `${namespace}/${name}`
+  const oldItemsById = new Map(oldItems?.map((item) => [getId(item), item]))
+  return newItems.map((item) => {
+    const oldItem = oldItemsById.get(getId(item))
+    return oldItem ? complete(oldItem, item) : item
+  })
+}
+
+/** A field is undefined if the output does not show it, and null if the object has no such value. */
+function overlayShownFields<Item extends object>(oldItem: Item, newItem: Item): Item {
+  const shownFields = Object.entries(newItem).filter(([, value]) => value !== undefined)
+  return { ...oldItem, ...Object.fromEntries(shownFields) }
+}
+
+function completeNode(oldNode: HostNode, newNode: HostNode): HostNode {
+  const taints = newNode.taints ?? oldNode.taints?.filter((taint) => !isLifted(taint, newNode)) ?? null
+  // Only kubectl's own table lacks the taints. It always shows the roles, so missing ones are gone.
+  const roles = newNode.taints ? (newNode.roles ?? oldNode.roles) : newNode.roles
+  const node = { ...overlayShownFields(oldNode, newNode), taints, roles }
+  const rolesAndTaints = [...(roles ?? []), ...(taints ?? []).map(({ key }) => key)]
+  return {
+    ...node,
+    runsControlPlane: judgeWhetherNodeTakesPods(node),
+    isControlPlane: rolesAndTaints.some((name) => controlPlanePattern.test(name)),
+  }
+}
+
+/** Kubernetes removes these taints itself when a node is uncordoned, or is ready again. */
+function isLifted({ key }: Taint, { ready, schedulable }: HostNode): boolean {
+  if (key === 'node.kubernetes.io/unschedulable') return schedulable
+  return ready && (key === 'node.kubernetes.io/not-ready' || key === 'node.kubernetes.io/unreachable')
+}
+
+function completeStorageClasses(
+  oldClasses: HostFacts['storageClasses'],
+  newClasses: HostFacts['storageClasses'],
+): HostFacts['storageClasses'] {
+  // A table with columns of the user's choice has no mark "(default)".
+  const showsDefault = newClasses?.some(({ isDefault, binding }) => isDefault || binding !== undefined)
+  return completeList(oldClasses, newClasses, (oldClass, newClass) => {
+    const provisioner = newClass.provisioner ?? oldClass.provisioner
+    // The provisioner is immutable, so another one means another class of the same name.
+    if (provisioner !== oldClass.provisioner) return newClass
+    const { disk } = newClass.diskType === undefined ? oldClass : newClass
+    const { isDefault } = showsDefault ? newClass : oldClass
+    return { ...overlayShownFields(oldClass, newClass), provisioner, disk, isDefault }
+  })
 }
 
 /** A pod on a node that no longer answers is not ready, whatever its own status says. */
