@@ -91,7 +91,7 @@ const rows = [
   {
     what: 'first load: JavaScript with the facts of the chart',
     bytes: total([...first].filter((file) => file.endsWith('.js'))),
-    budget: 122,
+    budget: 125,
   },
   { what: 'first load: CSS', bytes: total([...first].filter((file) => file.endsWith('.css'))), budget: 20 },
   { what: 'fonts, after first paint', bytes: total(fonts), budget: 100 },

@@ -14,15 +14,29 @@ import { memoizeRecent } from './text/memoize-recent.ts'
 import { computeEffectiveValues, minimiseOverrides } from './text/values/coalesce.ts'
 import type { Outage } from './cluster/failures/outage.ts'
 import type { InstallationModel } from './cluster/failures/installation.ts'
+import { deriveTopology, type Topology } from './cluster/topology/topology.ts'
 
 // Defines the view that is derived from a config, and computes the cheap part of it: the merged values.
 
-/** Everything that the page and the command line show for a config. `derive` computes it. */
-export interface DerivedView {
+/** What follows from the values alone, without templates or rules. */
+export interface ValuesView {
   /** The chart defaults and the overrides, merged as Helm does it. */
   readonly effectiveValues: JsonObject
   /** The overrides without those that equal a default: the content of the values file. */
   readonly minimalOverrides: JsonObject
+  readonly topology: Topology
+}
+
+/** What questions and actions may read. It has no results of rules, because those do not run for a click. */
+export interface FormView extends ValuesView {
+  /** Empty if the chart rejects the values. */
+  readonly manifests: readonly Manifest[]
+  /** The pods on their nodes; null if nothing is rendered. Only `derive` adds the outage. */
+  readonly installation: InstallationModel | null
+}
+
+/** Everything that the page and the command line show for a config. `derive` computes it. */
+export interface DerivedView extends FormView {
   readonly valuesYaml: string
   /** The editor's text is unreadable, but has no finding yet, because the user is still typing. */
   readonly isTextUnfinished?: boolean
@@ -31,8 +45,6 @@ export interface DerivedView {
   readonly mutedFindings: readonly Finding[]
   /** Findings accepted by comments in the values file, or by the team. */
   readonly acceptedFindings: readonly AcceptedFinding[]
-  /** Empty if the chart rejects the values. */
-  readonly manifests: readonly Manifest[]
   /** The reasons why Helm would refuse to render the values. */
   readonly helmRejections: readonly HelmRejection[]
   /** The requirements on the host cluster that the user has to check, including those already confirmed. */
@@ -50,8 +62,6 @@ export interface DerivedView {
   /** Pods that no node of the host cluster can run; null if all of them run, as far as it is known. */
   readonly nodeShortage: NodeShortage | null
   readonly outage: Outage | null
-  /** The pods on their nodes, with the outage. Null if nothing is rendered; missing unless `derive` ran. */
-  readonly installation?: InstallationModel | null
 }
 
 /**
@@ -65,26 +75,7 @@ const mergeWithDefaults = memoizeRecent((defaults: JsonObject, overrides: JsonOb
   return { effectiveValues: computeEffectiveValues(defaults, minimalOverrides), minimalOverrides }
 }, cachedMergeCount)
 
-/**
- * Computes only the effective values and the minimal overrides, and leaves the other fields empty. It needs
- * no templates or rules, so the form can be shown before they are loaded.
- */
-export function deriveValuesOnly(config: Config, catalog: Catalog): DerivedView {
-  return {
-    ...mergeWithDefaults(catalog.defaults, config.overrides),
-    valuesYaml: '',
-    findings: [],
-    mutedFindings: [],
-    acceptedFindings: [],
-    manifests: [],
-    helmRejections: [],
-    manualHostChecks: [],
-    hostCheckResults: [],
-    openQuestions: [],
-    licenceFindings: [],
-    valuesToFill: [],
-    runningChanges: null,
-    nodeShortage: null,
-    outage: null,
-  }
+export function deriveValuesOnly(config: Config, catalog: Catalog): ValuesView {
+  const values = mergeWithDefaults(catalog.defaults, config.overrides)
+  return { ...values, topology: deriveTopology(values.effectiveValues, config.chart) }
 }

@@ -38,6 +38,7 @@ import {
 import { findOutage } from './checks/find-outage.ts'
 import { buildInstallationModel } from './cluster/failures/installation.ts'
 import { listWorkerNodeChecks } from './cluster/failures/worker-nodes.ts'
+import { deriveTopology } from './cluster/topology/topology.ts'
 
 export { buildExampleConfig } from './checks/engine/example-config.ts'
 export { findOutage }
@@ -126,6 +127,7 @@ export function derive(
   return {
     effectiveValues,
     minimalOverrides,
+    topology: deriveTopology(effectiveValues, config.chart),
     valuesYaml,
     ...(environment.isTyping && config.invalidText !== null && { isTextUnfinished: true }),
     // A user who has accepted that the host cluster has too few nodes is not warned about it again.
@@ -348,5 +350,6 @@ export function deriveWithLastFindings(
 ): DerivedView {
   const { catalog, minimalOverrides, effectiveValues } = mergeConfigValues(config, loadedChart)
   const valuesYaml = buildValuesFileText(config, catalog, minimalOverrides)
-  return { ...lastView, minimalOverrides, effectiveValues, valuesYaml }
+  const topology = deriveTopology(effectiveValues, config.chart)
+  return { ...lastView, minimalOverrides, effectiveValues, topology, valuesYaml }
 }

@@ -4,11 +4,11 @@ import { translate } from '../../i18n/index.ts'
 import { joinClassNames } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { getEntryElementId, listTableCells, buildFieldSetId } from '../../wizard/steps/field-index.ts'
-import type { FieldGroup, CollapsibleSection, StepEntry } from '../../wizard/form/step.ts'
+import type { FieldGroup, CollapsibleSection, StepEntry, FormState } from '../../wizard/form/step.ts'
 import { differsFromStartingPoint } from '../../wizard/steps/start/starting-point-diff.ts'
 import { setFormSectionOpen, useOpenTabAndSections } from '../base/routing/open-field.ts'
 import { formatNewAndRunningValue } from '../base/state/running-values.ts'
-import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
+import { getWizardState, useWizard } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
 import { FieldFindings, useFieldFindings } from './fields/FieldFindings.tsx'
 import { HideLicenceTagsContext, LicenceTag } from './fields/LicenceTag.tsx'
@@ -82,7 +82,7 @@ function listAllEntries(section: CollapsibleSection): readonly StepEntry[] {
 function useSectionStatus(section: CollapsibleSection, entries: readonly StepEntry[]) {
   const isShown = useWizard((state) => isFieldSetShown({ ...section, entries }, state))
   const hasChanges = useWizard((state) => countChangedEntries(entries, state) > 0)
-  const summarise = (state: WizardState): string =>
+  const summarise = (state: FormState): string =>
     section.summarise?.(state.config, state.view, state.catalog) ??
     formMessages.changedCount(countChangedEntries(entries, state))
   // If the running virtual cluster differs, the summary has both values: `20 Gi, was 10`.
@@ -91,7 +91,7 @@ function useSectionStatus(section: CollapsibleSection, entries: readonly StepEnt
 }
 
 /** Counts the shown entries that differ from the chart defaults. */
-function countChangedEntries(entries: readonly StepEntry[], state: WizardState): number {
+function countChangedEntries(entries: readonly StepEntry[], state: FormState): number {
   return entries.filter((entry) => isEntryChanged(entry, state) && isEntryShown(entry, state)).length
 }
 
@@ -117,7 +117,7 @@ function useOpenOnFirstVisit(
 }
 
 /** Returns the kind of licence that all shown entries need; null if they differ, or need none. */
-function findCommonLicence(entries: readonly StepEntry[], state: WizardState): LicenceKind | null {
+function findCommonLicence(entries: readonly StepEntry[], state: FormState): LicenceKind | null {
   const shownEntries = entries.filter((entry) => isEntryShown(entry, state))
   const licences = shownEntries.map((entry) => findNeededLicence(entry, state.catalog.minor))
   const [firstLicence = null] = licences

@@ -1,8 +1,7 @@
 import { type Json, getAtPath } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import type { StepEntry, FieldEntry, QuestionEntry } from '../../wizard/form/step.ts'
+import type { StepEntry, FieldEntry, QuestionEntry, FormState } from '../../wizard/form/step.ts'
 import { describeCollectionSize, formatQuantityWithSpace } from '../../wizard/form/format-values.ts'
-import type { WizardState } from '../base/state/store.ts'
 import { controlMessages } from './messages.ts'
 import { isEntryShown } from '../base/state/visible-entries.ts'
 
@@ -45,20 +44,20 @@ export function formatDefaultValue(value: Json | undefined): string | undefined 
 /**
  * Describes the value of an entry in a few words, such as `10 Gi`. The text is empty if the entry is hidden.
  */
-export function summariseEntry(entry: StepEntry, state: WizardState): string {
+export function summariseEntry(entry: StepEntry, state: FormState): string {
   if (!isEntryShown(entry, state)) return ''
   const isQuestion = 'questionId' in entry
   return isQuestion ? summariseAnswer(entry, state) : summariseFieldValue(entry, state)
 }
 
-function summariseAnswer(question: QuestionEntry, state: WizardState): string {
+function summariseAnswer(question: QuestionEntry, state: FormState): string {
   const appliedAnswer = question.read(state)
   const matchingAnswer = question.answers(state).find(({ value }) => value === appliedAnswer)
   // If no answer matches the values, the user has written settings of their own.
   return matchingAnswer?.title ?? t`custom rules`
 }
 
-function summariseFieldValue(field: FieldEntry, { view }: WizardState): string {
+function summariseFieldValue(field: FieldEntry, { view }: FormState): string {
   const value = getAtPath(view.effectiveValues, field.path.split('.'))
   const isListOrMap = typeof value === 'object' && value !== null
   if (isListOrMap) return describeCollectionSize(value)

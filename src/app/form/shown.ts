@@ -1,8 +1,14 @@
-import { isSameJson } from '../../core/index.ts'
+import { deriveTopology, isSameJson } from '../../core/index.ts'
 import { getDottedValue } from '../../wizard/form/conditions.ts'
 import { syncsWorkloadsToHost } from '../../wizard/form/field.ts'
-import type { FormTableCell, QuestionEntry, StepEntry, FieldGroup, FormRow } from '../../wizard/form/step.ts'
-import type { WizardState } from '../base/state/store.ts'
+import type {
+  FormTableCell,
+  QuestionEntry,
+  StepEntry,
+  FieldGroup,
+  FormRow,
+  FormState,
+} from '../../wizard/form/step.ts'
 import { isEntryShown } from '../base/state/visible-entries.ts'
 
 // Decides which parts of a form step are shown, and which fields differ from the chart defaults.
@@ -13,7 +19,7 @@ import { isEntryShown } from '../base/state/visible-entries.ts'
 type ConditionalEntries = Pick<FormRow, 'entries' | 'when'>
 
 /** The indexes of the entries of a field set that are shown; empty if its own condition fails. */
-export function listShownEntryIndexes(fieldSet: ConditionalEntries, state: WizardState): readonly number[] {
+export function listShownEntryIndexes(fieldSet: ConditionalEntries, state: FormState): readonly number[] {
   if (failsCondition(fieldSet, state)) return []
   const shownIndexes: number[] = []
   for (const [index, entry] of fieldSet.entries.entries()) {
@@ -23,28 +29,28 @@ export function listShownEntryIndexes(fieldSet: ConditionalEntries, state: Wizar
 }
 
 /** A part without a condition never fails. */
-function failsCondition(part: ConditionalEntries | FieldGroup, { config, view }: WizardState): boolean {
+function failsCondition(part: ConditionalEntries | FieldGroup, { config, view }: FormState): boolean {
   return part.when?.(config, view) === false
 }
 
-export const isFieldSetShown = (fieldSet: ConditionalEntries, state: WizardState): boolean =>
+export const isFieldSetShown = (fieldSet: ConditionalEntries, state: FormState): boolean =>
   listShownEntryIndexes(fieldSet, state).length > 0
 
-export const isCellShown = (cell: FormTableCell | undefined, state: WizardState): boolean =>
+export const isCellShown = (cell: FormTableCell | undefined, state: FormState): boolean =>
   cell !== undefined && isFieldSetShown(cell, state)
 
 /** Checks whether any row or collapsible section of a group is shown. */
 export const hasShownRows = (
   { rows = [], collapsibleSections = [] }: FieldGroup,
-  state: WizardState,
+  state: FormState,
 ): boolean => [...rows, ...collapsibleSections].some((fieldSet) => isFieldSetShown(fieldSet, state))
 
-export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
+export function isGroupShown(group: FieldGroup, state: FormState): boolean {
   if (failsCondition(group, state)) return false
   return hasContentBesidesRows(group, state) || hasShownRows(group, state)
 }
 
-function hasContentBesidesRows(group: FieldGroup, { config, view }: WizardState): boolean {
+function hasContentBesidesRows(group: FieldGroup, { config, view }: FormState): boolean {
   // This table lists the kinds of objects that are synced. It is pointless unless workloads are synced to the
   // host cluster.
   const isSyncedKindsTable = group.customComponent === 'synced'
@@ -53,18 +59,19 @@ function hasContentBesidesRows(group: FieldGroup, { config, view }: WizardState)
 }
 
 /** Returns the answer to a question that matches the chart defaults. */
-export function findDefaultAnswer(question: QuestionEntry, state: WizardState): string | null {
-  const viewWithoutOverrides: WizardState['view'] = {
-    ...state.view,
+export function findDefaultAnswer(question: QuestionEntry, state: FormState): string | null {
+  const view = {
     effectiveValues: state.catalog.defaults,
     minimalOverrides: {},
+    topology: deriveTopology(state.catalog.defaults, state.config.chart),
+    manifests: state.view.manifests,
     installation: null,
   }
-  return question.read({ ...state, view: viewWithoutOverrides })
+  return question.read({ ...state, view })
 }
 
 /** Whether an entry differs from the chart default. */
-export function isEntryChanged(entry: StepEntry, state: WizardState): boolean {
+export function isEntryChanged(entry: StepEntry, state: FormState): boolean {
   const isQuestion = 'questionId' in entry
   if (isQuestion) return entry.read(state) !== findDefaultAnswer(entry, state)
   // The minimal overrides have a setting only if it differs from the chart default.

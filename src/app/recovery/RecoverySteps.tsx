@@ -1,5 +1,5 @@
 import { Fragment, useId, useMemo } from 'react'
-import { deriveTopology, describeRenderFailure } from '../../core/index.ts'
+import { describeRenderFailure } from '../../core/index.ts'
 import { describeRequiredShell } from '../../operate/runbook/markdown.ts'
 import {
   buildListVolumesBlock,
@@ -31,11 +31,7 @@ export function RecoverySteps({ state }: { readonly state: WizardState }): React
   const { outcome } = answers
   const location = useMemo(() => parseBackupLocation(answers), [answers])
   const parts = useMemo(
-    () =>
-      buildRecovery(
-        { config, catalog, view, topology: deriveTopology(view.effectiveValues, catalog.minor) },
-        location,
-      ),
+    () => buildRecovery({ config, catalog, view, topology: view.topology }, location),
     [config, catalog, view, location],
   )
   if (parts.length === 0) return <NoSteps state={state} />

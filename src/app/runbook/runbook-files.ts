@@ -1,13 +1,13 @@
-import { deriveTopology } from '../../core/index.ts'
 import { type Runbook, buildRunbook, formatRunbookMarkdown } from '../../operate/runbook/runbook.ts'
 import type { DownloadFile } from '../../core/exchange/installers/index.ts'
-import type { FormState } from '../../wizard/form/step.ts'
-import { getWizardState } from '../base/state/store.ts'
+import { getWizardState, type WizardState } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
 import { getMemberState, getShownMemberState } from '../base/state/shown-cluster.ts'
 import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
 // Builds the runbook (the maintenance commands for one virtual cluster) and its Markdown files for download.
+
+type RunbookState = Pick<WizardState, 'config' | 'catalog' | 'view'>
 
 /** Returns the reason why the runbook could not be built; null if it was built. */
 export function readRunbookFailureReason({ sections }: Runbook): string | null {
@@ -22,12 +22,12 @@ export function readRunbookFailureReason({ sections }: Runbook): string | null {
  * Builds the runbook of the current configuration. It needs the rendered manifests, so call it only after the
  * rules and chart templates have loaded.
  */
-export function buildPageRunbook({ config, catalog, view }: FormState): Runbook {
+export function buildPageRunbook({ config, catalog, view }: RunbookState): Runbook {
   return buildRunbook({
     config,
     catalog,
     view,
-    topology: deriveTopology(view.effectiveValues, catalog.minor),
+    topology: view.topology,
   })
 }
 
@@ -35,7 +35,7 @@ export function buildPageRunbook({ config, catalog, view }: FormState): Runbook 
  * Builds the Markdown file for a download bundle, or no file if the runbook could not be built. It never
  * contains passwords.
  */
-export function buildRunbookFiles(state: FormState, fileName = 'RUNBOOK.md'): readonly DownloadFile[] {
+export function buildRunbookFiles(state: RunbookState, fileName = 'RUNBOOK.md'): readonly DownloadFile[] {
   const runbook = buildPageRunbook(state)
   if (readRunbookFailureReason(runbook) !== null) return []
   return [{ name: fileName, text: formatRunbookMarkdown(runbook), language: 'markdown' }]

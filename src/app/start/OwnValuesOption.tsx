@@ -1,9 +1,9 @@
-import { deriveValuesOnly } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { describeOwnValues } from '../../wizard/steps/summaries.ts'
-import { dispatchAnswer, computeConfigAfterAnswer } from '../base/state/dispatch.ts'
+import { dispatchAnswer, computeConfigAfterAnswer, pageActionEnvironment } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './Options.module.css'
+import { buildFormState } from '../../wizard/actions/question-input.ts'
 
 interface OwnValuesOptionProps {
   /** Choosing this answer to the question `preset` restores the user's values. */
@@ -18,9 +18,9 @@ interface OwnValuesOptionProps {
  */
 export default function OwnValuesOption({ answer, isChosen }: OwnValuesOptionProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  const catalog = useWizard((state) => state.catalog)
   const configIfChosen = isChosen ? config : computeConfigAfterAnswer('preset', answer, config)
-  const valuesSummary = describeOwnValues(deriveValuesOnly(configIfChosen, catalog), configIfChosen)
+  const { view } = buildFormState(configIfChosen, pageActionEnvironment)
+  const valuesSummary = describeOwnValues(view, configIfChosen)
   return (
     <label className={styles['own']}>
       <input

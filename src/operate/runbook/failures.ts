@@ -2,7 +2,7 @@ import { t } from '../../i18n/index.ts'
 import {
   buildFailureTable,
   type FailureTableRow,
-  getInstallationModel,
+  buildInstallationModel,
   summariseResilience,
 } from '../../core/cluster/failures/index.ts'
 import { buildShellCommand, wordWithShellVariables } from '../../core/text/shell/command.ts'
@@ -21,7 +21,7 @@ const minFaultTolerantEtcdReplicas = 3
 
 /** Returns null if the installation cannot be modelled. */
 export function buildFailuresSection(context: RunbookContext): RunbookSection | null {
-  const installation = getInstallationModel(context.config, context.view)
+  const installation = buildInstallationModel(context.config, context.view)
   if (!installation) return null
 
   const blocks = [

@@ -6,11 +6,13 @@ import {
   type Manifest,
   deriveValuesOnly,
   type Edit,
+  type FormView,
   type Config,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { AnswerOption, QuestionEntry, FormState } from '../form/step.ts'
 import { listSavedAnswers, hasSavedValues } from './saved-answers.ts'
+import { buildInstallationModel } from '../../core/cluster/failures/index.ts'
 
 // Defines a question of the wizard, such as "Which backing store?", for the actions that edit the config. A
 // `Question` is mainly a pair of functions: one reads the answer from the config, and one applies a new
@@ -36,18 +38,23 @@ export interface ActionEnvironment {
 }
 
 /**
- * Builds the state that the functions of a question receive. Its `view` is what is computed from the config,
- * such as the effective values. To keep clicks fast, the view has no findings, and a getter renders its
- * manifests only when they are accessed.
+ * Builds the state that the functions of a question receive. To keep clicks fast, the chart is rendered only
+ * if they read the manifests or the installation.
  */
 export function buildFormState(
   config: Config,
   { getCatalog, renderManifests }: ActionEnvironment,
 ): FormState {
   const catalog = getCatalog(config.chart)
-  const view = Object.defineProperty(deriveValuesOnly(config, catalog), 'manifests', {
-    get: () => renderManifests(config),
-  })
+  const view: FormView = {
+    ...deriveValuesOnly(config, catalog),
+    get manifests() {
+      return renderManifests(config)
+    },
+    get installation() {
+      return buildInstallationModel(config, view)
+    },
+  }
   return { config, catalog, view }
 }
 

@@ -12,7 +12,6 @@ import {
   listHostManifestTexts,
   readBackupJobSettings,
   type Path,
-  deriveTopology,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { getReplicasPath } from '../form/pod-components.ts'
@@ -102,7 +101,7 @@ function describeNewBackingStore({
   currentState,
 }: AnswerEvent): string | null {
   if (questionId !== questionIds.toleratedFailures) return null
-  if (readTopology(stateBefore).store === readTopology(stateAfter).store) return null
+  if (stateBefore.view.topology.store === stateAfter.view.topology.store) return null
   return t`the backing store is now “${describeBackingStore(currentState)}”`
 }
 
@@ -111,7 +110,7 @@ function describeReplicasAndVolumes(event: AnswerEvent): readonly string[] {
   const { questionId, currentState } = event
   if (questionId !== questionIds.backingStore && questionId !== questionIds.toleratedFailures) return []
 
-  const { controlPlaneReplicas: replicaCount, hasEtcdStatefulSet } = readTopology(currentState)
+  const { controlPlaneReplicas: replicaCount, hasEtcdStatefulSet } = currentState.view.topology
   const replicasText = replicaCount === 1 ? t`1 replica` : t`${replicaCount} replicas`
   // The question about failures shows the replicas itself.
   const shouldMentionReplicas = questionId === questionIds.backingStore && hasChangedReplicas(event)
@@ -136,7 +135,7 @@ function describeMemory({ questionId, stateBefore, stateAfter }: AnswerEvent): s
 }
 
 function hasChangedReplicas({ stateBefore, stateAfter }: AnswerEvent): boolean {
-  return readTopology(stateBefore).controlPlaneReplicas !== readTopology(stateAfter).controlPlaneReplicas
+  return stateBefore.view.topology.controlPlaneReplicas !== stateAfter.view.topology.controlPlaneReplicas
 }
 
 /**
@@ -145,12 +144,8 @@ function hasChangedReplicas({ stateBefore, stateAfter }: AnswerEvent): boolean {
  */
 function hasChangedVolumes({ stateBefore, stateAfter }: AnswerEvent): boolean {
   const hasMoved =
-    readTopology(stateBefore).hasEtcdStatefulSet !== readTopology(stateAfter).hasEtcdStatefulSet
+    stateBefore.view.topology.hasEtcdStatefulSet !== stateAfter.view.topology.hasEtcdStatefulSet
   return hasMoved || describeVolumes(stateBefore) !== describeVolumes(stateAfter)
-}
-
-function readTopology({ config, view }: FormState) {
-  return deriveTopology(view.effectiveValues, config.chart)
 }
 
 /** Returns a text such as "3 volumes of 10 Gi", or null if the chart creates no volume for the data. */

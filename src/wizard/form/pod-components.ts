@@ -1,4 +1,4 @@
-import { asMap, getAtPath, type Json, type JsonObject, asList, deriveTopology } from '../../core/index.ts'
+import { asMap, getAtPath, type Json, type JsonObject, asList } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { readAntiAffinityAnswer, defineAntiAffinityQuestion } from '../steps/scheduling/anti-affinity.ts'
 import { getDottedValue } from './conditions.ts'
@@ -97,5 +97,4 @@ export const existingClaimLens: Lens = {
 /**
  * Holds if Kubernetes creates a new PersistentVolumeClaim for each control-plane pod, from a claim template.
  */
-export const usesDataClaimTemplate: ConfigCondition = ({ chart }, { effectiveValues }) =>
-  deriveTopology(effectiveValues, chart).dataVolumeKind === 'claim'
+export const usesDataClaimTemplate: ConfigCondition = (_, { topology }) => topology.dataVolumeKind === 'claim'

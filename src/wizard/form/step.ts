@@ -1,4 +1,4 @@
-import type { Catalog, Json, Parsed, DerivedView, Edit, Config } from '../../core/index.ts'
+import type { Catalog, Json, Parsed, DerivedView, FormView, Edit, Config } from '../../core/index.ts'
 import type { RowShape } from './row-shape.ts'
 
 // The types with which the wizard's form is declared as data. From the outside in:
@@ -8,7 +8,7 @@ import type { RowShape } from './row-shape.ts'
 // - Each of those contains entries. A `FieldEntry` edits one setting. A `QuestionEntry` offers answers that
 //   edit several.
 //
-// Callbacks receive the user's `Config`, the `DerivedView` that is computed from it (such as the effective
+// Callbacks receive the user's `Config`, the `FormView` that is computed from it (such as the effective
 // values), and the `Catalog` of the chart version's settings.
 
 /** The title and help text of a setting, each on one line. */
@@ -40,10 +40,10 @@ export type FieldFormat =
 /**
  * A condition on the config. As a `when` property, it decides whether a field, question or group is shown.
  */
-export type ConfigCondition = (config: Config, view: DerivedView) => boolean
+export type ConfigCondition = (config: Config, view: FormView) => boolean
 
 /** Describes the current value in a few translated words: `0.5 to 2`, `3 flags`, `none`. */
-export type Summariser = (config: Config, view: DerivedView, catalog: Catalog) => string
+export type Summariser = (config: Config, view: FormView, catalog: Catalog) => string
 
 /** Lets a field edit one part of a setting instead of the whole, such as one flag in a list of arguments. */
 export interface Lens {
@@ -109,7 +109,7 @@ export interface FieldEntry {
    * Returns further dotted paths to which the field writes its value, such as the same setting of the other
    * components.
    */
-  readonly listMirroredPaths?: (config: Config, view: DerivedView) => readonly string[]
+  readonly listMirroredPaths?: (config: Config, view: FormView) => readonly string[]
   /** The tab "All" does not write this field. Its field of the same title then has this help, to say why. */
   readonly exclusionFromAll?: Pick<FieldEntry, 'help'>
   /** A sentence that says what the host cluster must provide. It is shown below a switch that is on. */
@@ -133,11 +133,18 @@ export type SuggestionProvider = (config: Config, catalog: Catalog) => readonly 
 /** The current state of the form: the user's config, what is computed from it, and the chart's settings. */
 export interface FormState {
   readonly config: Config
-  readonly view: DerivedView
+  readonly view: FormView
   readonly catalog: Catalog
 }
 
 export type ConfigWithView = Pick<FormState, 'config' | 'view'>
+
+/** The list of steps knows these results of `derive`. The summary has the same texts, but runs no rules. */
+export type DescribedView = FormView & Partial<Pick<DerivedView, 'outage' | 'nodeShortage' | 'valuesToFill'>>
+
+export interface DescribedState extends ConfigWithView {
+  readonly view: DescribedView
+}
 
 /** One of the answers that a question offers. */
 export interface AnswerOption {
@@ -222,7 +229,7 @@ export interface QuestionEntry {
    */
   readonly dependsOnPaths?: readonly string[]
   /** Describes the answer in a few words for the list of steps. An empty text adds nothing. */
-  readonly describeForStepList?: (state: ConfigWithView) => string
+  readonly describeForStepList?: (state: DescribedState) => string
   readonly title: string
   readonly help: string
   readonly answers: (input: FormState) => readonly AnswerOption[]
@@ -235,7 +242,7 @@ export interface QuestionEntry {
    * Explains why other settings make the question unavailable; null if they do not. Its control then stays
    * visible, but is disabled. Of several buttons, `off` stays enabled, so that the user can turn it off.
    */
-  readonly explainUnavailable?: (config: Config, view: DerivedView) => string | null
+  readonly explainUnavailable?: (config: Config, view: FormView) => string | null
   readonly summary?: SummaryOptions
   /** The answers are `on` and `off`, and are shown as a switch. */
   readonly isSwitch?: true
@@ -277,7 +284,7 @@ export interface FormRow {
    * Returns a sentence about the consequence of the current answer, which is shown after the help, or null
    * for none.
    */
-  readonly note?: (config: Config, view: DerivedView) => string | null
+  readonly note?: (config: Config, view: FormView) => string | null
   /** Fields that apply to some answers only. They are shown below the question. */
   readonly followUpEntries?: readonly StepEntry[]
   /** Shows the follow-up entries side by side, with small labels. */
@@ -356,7 +363,7 @@ export interface FieldGroup {
   readonly tabs?: readonly ComponentTab[]
   readonly collapsibleSections?: readonly CollapsibleSection[]
   /** Returns a few words to show after the title: `3 volumes`. */
-  readonly note?: (config: Config, view: DerivedView) => string
+  readonly note?: (config: Config, view: FormView) => string
   /** Hides the title visually. Screen readers still read it. */
   readonly isTitleHidden?: true
 }

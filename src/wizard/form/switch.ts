@@ -4,7 +4,7 @@ import {
   type Json,
   type JsonObject,
   toSetOrUnsetEdit,
-  type DerivedView,
+  type FormView,
   type Edit,
   type Config,
 } from '../../core/index.ts'
@@ -85,7 +85,7 @@ interface FeatureDeclaration extends Omit<SwitchDeclaration, 'paths'> {
    * Returns further values to write when the switch is toggled, if they depend on other settings. `isOn` is
    * the new state.
    */
-  readonly getExtraValues?: (isOn: boolean, config: Config, view: DerivedView) => ValuesByPath
+  readonly getExtraValues?: (isOn: boolean, config: Config, view: FormView) => ValuesByPath
 }
 
 /**

@@ -6,6 +6,7 @@ import type {
   FormState,
   ConfigCondition,
   ConfigWithView,
+  DescribedState,
   MultiSettingTextInput,
 } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
@@ -44,7 +45,7 @@ export interface QuestionDisplay {
   // The other place is the list of the wizard's steps, which has a few words about each step.
 
   /** Returns the words that the answer adds to its step, such as "no spot nodes". */
-  readonly describeForStepList?: (state: ConfigWithView) => string
+  readonly describeForStepList?: (state: DescribedState) => string
 }
 
 export type CompleteQuestion = Question & QuestionDisplay

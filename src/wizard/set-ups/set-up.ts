@@ -1,6 +1,6 @@
 import type {
   Config,
-  DerivedView,
+  FormView,
   JsonArray,
   JsonObject,
   InstallContributions,
@@ -51,7 +51,7 @@ export interface SetUp extends OwnedValues, InstallContributions {
    * becomes null, the set-up's settings are removed from the values and saved in the config. They are
    * restored when it changes again.
    */
-  readonly precondition?: (config: Config, view: DerivedView) => string | null
+  readonly precondition?: (config: Config, view: FormView) => string | null
   /**
    * Updates the set-up after a change from `before` to `after`, and returns the complete new overrides. For
    * example, the proxy adds etcd to `NO_PROXY` when etcd is turned on. Runs on every keystroke in a field, so

@@ -1,13 +1,5 @@
-import { getInstallationModel, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
-import {
-  type Config,
-  asMap,
-  type DerivedView,
-  deriveTopology,
-  type Json,
-  type JsonObject,
-  poolLabels,
-} from '../../core/index.ts'
+import { packWorkloadTightly } from '../../core/cluster/failures/index.ts'
+import { asMap, type FormView, type Json, type JsonObject, poolLabels } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { describeNodeSpread, podComponentPaths } from '../form/pod-components.ts'
 import { getDottedValue } from '../form/conditions.ts'
@@ -32,13 +24,13 @@ interface Spread {
 }
 
 /** Describes the node selectors and how the pods are spread, such as `disk=ssd, one per node`. */
-export function summarisePodPlacement(view: DerivedView, config: Config): string {
-  const { hasEtcdStatefulSet } = deriveTopology(view.effectiveValues, config.chart)
+export function summarisePodPlacement(view: FormView): string {
+  const { hasEtcdStatefulSet } = view.topology
   const components: readonly MainComponent[] = hasEtcdStatefulSet
     ? ['controlPlane', 'etcd']
     : ['controlPlane']
   const selectorTexts = listNodeSelectorTexts(view.effectiveValues, components)
-  const spread = analyseSpread(view, config, components)
+  const spread = analyseSpread(view, components)
   if (selectorTexts.length === 0) return summariseWithoutNodeSelector(spread)
 
   // `spread.text` describes only the control plane. It would mislead if etcd or CoreDNS is spread
@@ -75,9 +67,9 @@ function describeNodeLabel(key: string, value: Json): string {
 /** For each component with more than one pod: the most pods that the scheduler may put on one node. */
 type MaxPodsPerNode = ReadonlyMap<string, number>
 
-function countMaxPodsPerNode(view: DerivedView, config: Config): MaxPodsPerNode {
+function countMaxPodsPerNode(view: FormView): MaxPodsPerNode {
   // There is no model if no manifests are rendered.
-  const { workloads = [], nodes = [] } = getInstallationModel(config, view) ?? {}
+  const { workloads = [], nodes = [] } = view.installation ?? {}
   const maxPodsPerNode = new Map<string, number>()
   for (const workload of workloads) {
     if (workload.replicaCount > 1) {
@@ -94,7 +86,7 @@ function countMaxPodsPerNode(view: DerivedView, config: Config): MaxPodsPerNode 
  * rules".
  */
 function describeComponentSpread(
-  view: DerivedView,
+  view: FormView,
   component: MainComponent,
   maxPodsPerNode: MaxPodsPerNode,
 ): string {
@@ -105,8 +97,8 @@ function describeComponentSpread(
   return describeNodeSpread(view.effectiveValues, component)
 }
 
-function analyseSpread(view: DerivedView, config: Config, components: readonly MainComponent[]): Spread {
-  const maxPodsPerNode = countMaxPodsPerNode(view, config)
+function analyseSpread(view: FormView, components: readonly MainComponent[]): Spread {
+  const maxPodsPerNode = countMaxPodsPerNode(view)
   const hasReplicatedComponent = maxPodsPerNode.size > 0
   // The numbers of pods are read from the rendered manifests.
   const arePodCountsKnown = view.manifests.length > 0

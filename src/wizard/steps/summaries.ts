@@ -2,7 +2,6 @@ import {
   findClusterComponentsInView,
   readClusterDataVolumes,
   resolveDeploymentMode,
-  type DerivedView,
   type Config,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
@@ -17,11 +16,12 @@ import { formatQuantityWithSpace } from '../form/format-values.ts'
 import { describeReplicas } from './high-availability/node-failures-question.ts'
 import { summarisePodPlacement } from './placement-summary.ts'
 import { describeAccess } from './access/access-question.ts'
+import type { DescribedView } from '../form/step.ts'
 
 // Writes the short summary that the list of steps shows for each wizard step, such as "3 × 10 Gi, gp3" for
 // Persistence.
 
-type FieldsSummariser = (view: DerivedView, config: Config) => string
+type FieldsSummariser = (view: DescribedView, config: Config) => string
 
 /**
  * The functions that summarise the fields of a step, by step ID. The other steps are summarised by their
@@ -40,7 +40,7 @@ const summarisersByStep: Readonly<Record<string, FieldsSummariser>> = {
 const podStepPaths = [...new Set(listStepFields(podsAndImageStep).map(({ path }) => path))]
 
 /** Returns the summary of a step's fields and answers, or an empty text if there is none. */
-export function summariseStep(stepId: string, view: DerivedView, config: Config): string {
+export function summariseStep(stepId: string, view: DescribedView, config: Config): string {
   const fieldsSummary = summarisersByStep[stepId]?.(view, config)
   const answerSummaries = questions
     .filter((question) => question.step === stepId)
@@ -49,15 +49,15 @@ export function summariseStep(stepId: string, view: DerivedView, config: Config)
 }
 
 /** Describes the config for the row "Your own values" on Start: `SQLite · One replica · 50 Gi, gp3`. */
-export function describeOwnValues(view: DerivedView, config: Config): string {
+export function describeOwnValues(view: DescribedView, config: Config): string {
   const storeTitle = describeBackingStore({ config, view })
   const hasHostCluster = resolveDeploymentMode(config) === null
   if (!hasHostCluster) return storeTitle
-  return [storeTitle, describeReplicas(view, config), summariseDataVolumes(view, config)].join(' · ')
+  return [storeTitle, describeReplicas(view), summariseDataVolumes(view, config)].join(' · ')
 }
 
 /** Summarises the volumes that store the state: `3 × 10 Gi, gp3`. */
-function summariseDataVolumes(view: DerivedView, config: Config): string {
+function summariseDataVolumes(view: DescribedView, config: Config): string {
   const components = findClusterComponentsInView(config.chart, view)
   const { location, count, size, storageClass } = readClusterDataVolumes(components)
   if (location.kind === 'emptyDir') return t`No volumes`
@@ -73,7 +73,7 @@ function summariseDataVolumes(view: DerivedView, config: Config): string {
 }
 
 /** Says how many settings on the step "Pods and images" differ from the chart defaults. */
-function summarisePodSettings({ minimalOverrides }: DerivedView): string {
+function summarisePodSettings({ minimalOverrides }: DescribedView): string {
   const changedPaths = podStepPaths.filter((path) => getDottedValue(minimalOverrides, path) !== undefined)
   if (changedPaths.length === 0) return t`Defaults`
   return changedPaths.length === 1 ? t`1 setting` : t`${changedPaths.length} settings`

@@ -11,6 +11,7 @@ import type { RecentAnswer } from '../state/recent-answers.ts'
 import { isFormLocationShown } from '../state/visible-entries.ts'
 import { namespacesLensName } from '../../../wizard/steps/isolation/namespace-rules.ts'
 import { findQuestionPath } from './question-of-finding.ts'
+import type { WizardState } from '../state/store.ts'
 
 // Maps a finding to the steps and fields of the form in which the user can fix it. A finding names the values
 // that it is about in `paths`, or another part of the config, such as the chart version, in `configField`.
@@ -60,7 +61,7 @@ export function listStepsShowingFinding(finding: Finding, state: FormState): rea
 export function listFindingsCausedOnOtherSteps(
   answer: RecentAnswer,
   stepId: string,
-  currentState: FormState,
+  currentState: WizardState,
 ): readonly Finding[] {
   // Before the rules had loaded there were no findings, so there is nothing to compare with.
   if (!answer.stateBefore.areOutputsReady) return []
@@ -73,7 +74,7 @@ export function listFindingsCausedOnOtherSteps(
   })
 }
 
-function hasFindingOfRule({ view }: FormState, ruleId: string): boolean {
+function hasFindingOfRule({ view }: WizardState, ruleId: string): boolean {
   return view.findings.some(({ rule }) => rule === ruleId)
 }
 

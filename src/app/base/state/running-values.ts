@@ -1,19 +1,21 @@
 import type { ChangeAnalysis, ChangedValueRow } from '../../../core/cluster/changes/index.ts'
-import { getAtPath, deriveValuesOnly, type Path } from '../../../core/index.ts'
+import { getAtPath, type Path } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { summariseReplicasOrVolume } from '../../../wizard/help/block-summary.ts'
 import type { WizardState } from './store.ts'
+import { buildFormState } from '../../../wizard/actions/question-input.ts'
+import type { FormState } from '../../../wizard/form/step.ts'
 
 // When the user edits a running virtual cluster, summaries show the value that runs now next to the new one:
 // `20 Gi, was 10`. This file builds those texts.
 
 /** Reads one value from the state of the page, and formats it for a summary: `20 Gi`. */
-type ValueFormatter = (state: WizardState) => string
+type ValueFormatter = (state: FormState) => string
 
 /** The running or the new release, with its catalog, values and manifests. */
 type ReleaseWithValues = ChangeAnalysis['runningRelease']
 
-const stateByRunningRelease = new WeakMap<ReleaseWithValues, WizardState>()
+const stateByRunningRelease = new WeakMap<ReleaseWithValues, FormState>()
 
 /** Returns `20 Gi, was 10` if the user has changed the value, and otherwise only `20 Gi`. */
 export function formatNewAndRunningValue(state: WizardState, formatValue: ValueFormatter): string {
@@ -64,15 +66,14 @@ function summariseSetting({ effectiveValues }: ReleaseWithValues, path: Path): s
  * Returns the state that the page would have if the form showed the running release; null if nothing runs.
  * The same formatter can thus read the running value and the new one.
  */
-function buildRunningState(state: WizardState): WizardState | null {
+function buildRunningState(state: WizardState): FormState | null {
   const runningRelease = state.view.runningChanges?.runningRelease
   if (!runningRelease) return null
   const cachedState = stateByRunningRelease.get(runningRelease)
   if (cachedState) return cachedState
-  const { catalog, overrides, effectiveValues, manifests } = runningRelease
+  const { catalog, overrides, manifests } = runningRelease
   const config = { ...state.config, chart: catalog.minor, overrides }
-  const view = { ...deriveValuesOnly(config, catalog), effectiveValues, manifests }
-  const runningState = { ...state, config, view, catalog }
+  const runningState = buildFormState(config, { getCatalog: () => catalog, renderManifests: () => manifests })
   stateByRunningRelease.set(runningRelease, runningState)
   return runningState
 }

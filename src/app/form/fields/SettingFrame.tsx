@@ -21,6 +21,7 @@ import { isEntryChanged } from '../shown.ts'
 import styles from './ValueField.module.css'
 import { createLazyComponent } from '../../base/loading/lazy-component.tsx'
 import { FieldLayoutContext } from './field-layout.ts'
+import type { FormState } from '../../../wizard/form/step.ts'
 
 // Wraps the control of one chart setting in a `FieldFrame`, and adds a reset button and the long help. A
 // field with a "lens" edits only a part of the setting's value, such as one flag in a list.
@@ -110,7 +111,7 @@ function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
   // here.
   const mirroredPaths = entry.listMirroredPaths?.(config, view) ?? []
   // This is called for the new and for the running state of the virtual cluster, to compare the two.
-  const formatValue = (comparedState: WizardState): string => summariseEntry(entry, comparedState)
+  const formatValue = (comparedState: FormState): string => summariseEntry(entry, comparedState)
   return {
     anchors: [ownAnchor, ...mirroredPaths],
     isOverridden: getAtPath(view.minimalOverrides, setting.path) !== undefined,

@@ -1,5 +1,4 @@
 import { useId } from 'react'
-import { getInstallationModel } from '../../../core/cluster/failures/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { joinClassNames } from '../../../ui/Button.tsx'
 import cardStyles from '../../../ui/Cards.module.css'
@@ -87,8 +86,7 @@ export function FailureCards(): React.JSX.Element {
 }
 
 /** Checks whether the config tolerates fewer node failures than the applied answer promises. */
-function selectIsToleranceMissed({ config, view }: WizardState): boolean {
-  const installation = getInstallationModel(config, view)
+function selectIsToleranceMissed({ view: { installation } }: WizardState): boolean {
   return installation !== null && findMissedFailureTolerance(installation) !== null
 }
 

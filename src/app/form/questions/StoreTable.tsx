@@ -5,7 +5,6 @@ import {
   supportsSetting,
   parseMinorNumber,
   findProFeatureOfSetting,
-  deriveTopology,
 } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
 import { PartsRow, PartsTable } from '../../../ui/PartsTable.tsx'
@@ -59,9 +58,7 @@ export function StoreTable(): React.JSX.Element {
   const helpId = useId()
   // The radio buttons need a common name, and any unique text will do.
   const radioGroupName = helpId
-  const currentStoreId = useWizard(
-    ({ view, catalog }) => deriveTopology(view.effectiveValues, catalog.minor).store,
-  )
+  const currentStoreId = useWizard(({ view }) => view.topology.store)
   const currentStore = backingStores.find((store) => store.id === currentStoreId)
   // A click selects its radio button at once, even while the values still have the old store.
   const selectedRadioValue = useQueuedAnswer('store') ?? currentStoreId

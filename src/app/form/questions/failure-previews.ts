@@ -1,4 +1,4 @@
-import { deriveValuesOnly, type DerivedView, type Config } from '../../../core/index.ts'
+import type { DerivedView, Config } from '../../../core/index.ts'
 import { buildFormState } from '../../../wizard/actions/question-input.ts'
 import { countComponentReplicas } from '../../../wizard/form/pod-components.ts'
 import { hasEtcdPods } from '../../../wizard/form/conditions.ts'
@@ -11,6 +11,7 @@ import {
 import { hasDnsPods } from '../../../wizard/steps/high-availability/step.ts'
 import { pageActionEnvironment, computeConfigAfterAnswer } from '../../base/state/dispatch.ts'
 import { createSharedSelector, deriveConfigView, type WizardState } from '../../base/state/store.ts'
+import type { ConfigWithView } from '../../../wizard/form/step.ts'
 
 // Works out what each answer to the question "How many nodes may fail?" would lead to, before the user
 // selects it.
@@ -60,7 +61,7 @@ function buildCacheKey(state: WizardState): string {
   const runningChart = cluster.previous?.chart
   return JSON.stringify([
     selectCurrentFailuresAnswer(state),
-    countPodsPerComponent(config, state),
+    countPodsPerComponent(state),
     listUpgradeErrorNames(view),
     chart,
     valuesOfEarlierAnswers,
@@ -76,17 +77,16 @@ function buildPreview(answer: FailureAnswerPreview['answer'], state: WizardState
     : computeConfigAfterAnswer('failures', answer, state.config)
   // If an upgrade to this answer would cause an error, only a new virtual cluster can have the answer.
   const needsNewCluster = causesNewUpgradeError(configWithAnswer, state.view)
+  const stateWithAnswer = buildFormState(configWithAnswer, pageActionEnvironment)
   return {
     answer,
-    podCountsPerComponent: countPodsPerComponent(configWithAnswer, state),
-    isNotGuaranteed: isFailureToleranceMissed(buildFormState(configWithAnswer, pageActionEnvironment)),
+    podCountsPerComponent: countPodsPerComponent(stateWithAnswer),
+    isNotGuaranteed: isFailureToleranceMissed(stateWithAnswer),
     needsNewCluster,
   }
 }
 
-function countPodsPerComponent(config: Config, currentState: WizardState): readonly number[] {
-  const view =
-    config === currentState.config ? currentState.view : deriveValuesOnly(config, currentState.catalog)
+function countPodsPerComponent({ config, view }: ConfigWithView): readonly number[] {
   return [
     countComponentReplicas(view.effectiveValues, 'controlPlane'),
     hasEtcdPods(config, view) ? countComponentReplicas(view.effectiveValues, 'etcd') : 0,

@@ -33,7 +33,7 @@ export function predictReplicaCounts(storeId: StoreId, state: WizardState): Repl
 
 /** Joins everything that the prediction depends on. */
 function buildCacheKey({ config, view }: WizardState): string {
-  const currentTopology = deriveTopology(view.effectiveValues, config.chart)
+  const currentTopology = view.topology
   // Selecting a store may take values from the starting point.
   const startingPointId = config.start.presetId
   // Selecting a store also restores the values that the user had before switching away from that store.

@@ -11,7 +11,7 @@ export { countPodsNeededToServe } from '../topology/availability.ts'
 export { judgeApiSurvival, isBlockedByTaintedNodes } from './survival.ts'
 export { simulateUpgradeOfAllNodes } from './node-upgrade.ts'
 export { type FailureTableRow, buildFailureTable, isSameFailure } from './failure-table.ts'
-export { buildInstallationModel, getInstallationModel, type InstallationModel } from './installation.ts'
+export { buildInstallationModel, type InstallationModel } from './installation.ts'
 export {
   listMachineFailureEffects,
   listMachineFailures,

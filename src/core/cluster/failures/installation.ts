@@ -142,14 +142,6 @@ export function buildInstallationModel(
   }
 }
 
-/** Returns the model that `derive` has built. Only a view that an action has put together lacks it. */
-export function getInstallationModel(
-  config: Config,
-  view: RenderedChart & { readonly installation?: InstallationModel | null },
-): InstallationModel | null {
-  return view.installation === undefined ? buildInstallationModel(config, view) : view.installation
-}
-
 /** Reads the timing of the leader election among the replicas of the control plane. */
 export function readLeaseSettings(effectiveValues: JsonObject): InstallationOnHost['lease'] {
   return {

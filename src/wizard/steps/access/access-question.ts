@@ -1,7 +1,7 @@
-import { type Edit, type DerivedView, findChartSetting, type JsonObject } from '../../../core/index.ts'
+import { type Edit, type FormView, findChartSetting, type JsonObject } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
-import type { AnswerOption, FormState, QuestionEntry } from '../../form/step.ts'
+import type { AnswerOption, FormState, QuestionEntry, DescribedView } from '../../form/step.ts'
 import { buildAddressChangeEdits, readAddressText, readApiAddress } from './address-settings.ts'
 import { type Address, isIp } from './address.ts'
 import { listLoadBalancerSchemeRemovals } from './load-balancer.ts'
@@ -34,7 +34,7 @@ export const accessQuestion: QuestionEntry = {
  * `internalOnlyAccessAnswer`, turns all of them off.
  */
 export function buildAccessMethodEdits(
-  { effectiveValues }: Pick<DerivedView, 'effectiveValues'>,
+  { effectiveValues }: Pick<FormView, 'effectiveValues'>,
   methodId: string,
 ): readonly Edit[] {
   const oldMethod = findAccessMethod(effectiveValues)
@@ -56,7 +56,7 @@ export function buildAccessMethodEdits(
 }
 
 /** Describes the access for the list of steps: its address if that is known, and otherwise its method. */
-export function describeAccess({ effectiveValues, valuesToFill }: DerivedView): string {
+export function describeAccess({ effectiveValues, valuesToFill = [] }: DescribedView): string {
   const method = findAccessMethod(effectiveValues)
   if (!method) return t`Internal only`
   const methodPaths = listDetailPaths(method)

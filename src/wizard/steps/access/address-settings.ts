@@ -1,7 +1,7 @@
 import {
   type Edit,
   asList,
-  type DerivedView,
+  type FormView,
   isEnabledWithExampleHostname,
   isSameJson,
   type Json,
@@ -55,7 +55,7 @@ export function listExtraSans(values: JsonObject): readonly Json[] {
  * the address.
  */
 export function buildAddressEdits(
-  { effectiveValues }: Pick<DerivedView, 'effectiveValues'>,
+  { effectiveValues }: Pick<FormView, 'effectiveValues'>,
   addressText: string,
 ): readonly Edit[] {
   const method = findAccessMethod(effectiveValues)

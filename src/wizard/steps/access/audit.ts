@@ -4,7 +4,7 @@ import {
   readApiServerFlag,
   resolveDeploymentMode,
   type JsonObject,
-  type DerivedView,
+  type FormView,
   type Config,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
@@ -186,7 +186,7 @@ function updateLogPath(oldState: FormState, newState: FormState): JsonObject {
  * impersonating the user. It sends exec, attach, logs and port-forward to the host cluster instead. Source:
  * loft-sh/vcluster pkg/server/server.go, handler/handler.go, filters/redirect.go@v0.36.1.
  */
-function describeAuditLimits(_: Config, { effectiveValues }: DerivedView): string | null {
+function describeAuditLimits(_: Config, { effectiveValues }: FormView): string | null {
   if (readAuditAnswer(effectiveValues) === 'off') return null
   const sentences: string[] = []
   const hasPolicyAnnotation = getDottedValue(effectiveValues, policyAnnotationPath) !== undefined

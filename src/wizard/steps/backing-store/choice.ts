@@ -5,7 +5,6 @@ import {
   type Json,
   type JsonObject,
   type Store,
-  deriveTopology,
   type Edit,
   type Config,
 } from '../../../core/index.ts'
@@ -40,8 +39,8 @@ export const backingStoreQuestion: Question = {
 }
 
 /** Returns the title of the store that the chart will use. */
-export function describeBackingStore({ config, view }: ConfigWithView): string {
-  const { store } = deriveTopology(view.effectiveValues, config.chart)
+export function describeBackingStore({ view }: ConfigWithView): string {
+  const { store } = view.topology
   return translate(backingStores.find(({ id }) => id === store)?.title ?? store)
 }
 

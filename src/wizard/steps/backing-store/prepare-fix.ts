@@ -82,8 +82,7 @@ export function answerQuestionsImpliedByFix(
 }
 
 function readTopology(config: Config, environment: ActionEnvironment): Topology {
-  const { view } = buildFormState(config, environment)
-  return deriveTopology(view.effectiveValues, config.chart)
+  return buildFormState(config, environment).view.topology
 }
 
 /** Checks whether the fix replaces SQLite, and the control plane has several replicas afterwards. */

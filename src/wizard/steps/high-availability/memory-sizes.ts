@@ -4,7 +4,6 @@ import {
   type MemoryEstimate,
   type Path,
   bytesPerGibibyte,
-  deriveTopology,
   estimateMemory,
   getAtPath,
   listControlPlaneEnvVariables,
@@ -42,7 +41,7 @@ export function listMemoryEstimates({ config, view }: ConfigWithView): readonly 
   const values = view.effectiveValues
   return estimateMemory({
     values,
-    topology: deriveTopology(values, config.chart),
+    topology: view.topology,
     deploymentMode: resolveDeploymentMode(config),
   })
 }

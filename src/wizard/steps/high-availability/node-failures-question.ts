@@ -1,17 +1,7 @@
-import {
-  applyPatch,
-  type JsonObject,
-  deriveTopology,
-  type DerivedView,
-  type Config,
-} from '../../../core/index.ts'
-import {
-  getInstallationModel,
-  judgeWorstCaseSurvival,
-  type InstallationModel,
-} from '../../../core/cluster/failures/index.ts'
+import { applyPatch, type JsonObject, type FormView, type Config } from '../../../core/index.ts'
+import { judgeWorstCaseSurvival, type InstallationModel } from '../../../core/cluster/failures/index.ts'
 import { t } from '../../../i18n/index.ts'
-import type { ConfigWithView } from '../../form/step.ts'
+import type { DescribedState } from '../../form/step.ts'
 import { listSavedAnswers } from '../../actions/saved-answers.ts'
 import {
   type ActionEnvironment,
@@ -56,7 +46,7 @@ export const nodeFailuresQuestion: Question = {
   },
   areAnswerSettingsEdited: isFailureToleranceMissed,
   applyAnswer: ({ config, view }, answer, environment) => {
-    const currentStore = deriveTopology(view.effectiveValues, config.chart).declaredStore
+    const currentStore = view.topology.declaredStore
     const configWithStore = changeAnswer(
       config,
       backingStoreQuestion,
@@ -127,22 +117,21 @@ function hasQuestionReplacedSqlite(config: Config): boolean {
 }
 
 /** Returns a text such as `3 replicas, etcd × 3`. */
-export function describeReplicas({ effectiveValues }: DerivedView, { chart }: Config): string {
+export function describeReplicas({ effectiveValues, topology }: FormView): string {
   const replicaCount = countComponentReplicas(effectiveValues, 'controlPlane')
   const replicasText = replicaCount === 1 ? t`One replica` : t`${replicaCount} replicas`
-  if (!deriveTopology(effectiveValues, chart).hasEtcdStatefulSet) return replicasText
+  if (!topology.hasEtcdStatefulSet) return replicasText
   return `${replicasText}, etcd × ${countComponentReplicas(effectiveValues, 'etcd')}`
 }
 
 /** Describes how many nodes may fail if the pods are placed in the worst way. */
-export function describeAvailability({ config, view }: ConfigWithView): string {
-  const { nodeShortage, outage } = view
+export function describeAvailability({ view }: DescribedState): string {
+  const { installation, nodeShortage, outage } = view
   // If more nodes alone would not help, `neededNodeCount` is null.
   const needsMoreNodes = nodeShortage && nodeShortage.neededNodeCount !== null
   if (needsMoreNodes) return t`${nodeShortage.existingNodeCount} of ${nodeShortage.neededNodeCount} nodes`
-  const installation = getInstallationModel(config, view)
   // The pods cannot be modelled while the chart is not rendered.
-  if (!installation) return describeReplicas(view, config)
+  if (!installation) return describeReplicas(view)
   if (outage?.scope === null) return outage.title
   const placementOnly = { ...installation, outage: null }
   const verdict = judgeWorstCaseSurvival(placementOnly)

@@ -1,11 +1,5 @@
 import type { FormState, QuestionEntry } from '../../form/step.ts'
-import {
-  type JsonObject,
-  deriveTopology,
-  formatPodCount,
-  isSameJson,
-  type Edit,
-} from '../../../core/index.ts'
+import { type JsonObject, formatPodCount, isSameJson, type Edit } from '../../../core/index.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import {
   type SizedSetting,
@@ -88,7 +82,7 @@ export const sizeSetUp: SetUp = {
   },
 }
 
-function readStore({ config, view }: FormState): JsonObject {
-  const { store, hasEtcdStatefulSet } = deriveTopology(view.effectiveValues, config.chart)
+function readStore({ view }: FormState): JsonObject {
+  const { store, hasEtcdStatefulSet } = view.topology
   return { store, hasEtcdStatefulSet }
 }

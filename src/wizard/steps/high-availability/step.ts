@@ -1,4 +1,4 @@
-import { computeFootprint, computeQuorum, deriveTopology } from '../../../core/index.ts'
+import { computeFootprint, computeQuorum } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { countComponentReplicas } from '../../form/pod-components.ts'
 import { allOf, always, hasEtcdPods, whenSettingIsTrue, not, getDottedValue } from '../../form/conditions.ts'
@@ -43,11 +43,8 @@ function defineCounterRow(field: FieldEntry, note?: FormRow['note']): FormRow {
 const describeQuorum = (members: number): string | null =>
   members > 1 ? t`${computeQuorum(members)} of ${members} members must run.` : null
 
-const describeControlPlaneReplicas: NonNullable<FormRow['note']> = (
-  { chart, cluster },
-  { effectiveValues },
-) => {
-  const { store, controlPlaneReplicas } = deriveTopology(effectiveValues, chart)
+const describeControlPlaneReplicas: NonNullable<FormRow['note']> = ({ cluster }, { topology }) => {
+  const { store, controlPlaneReplicas } = topology
   // EKS Auto Mode and AKS Automatic run Karpenter. Source: karpenter.sh/docs/concepts/disruption.
   const canPlatformRunKarpenter = cluster.platform === 'eks' || cluster.platform === 'aks'
   if (controlPlaneReplicas === 1 && canPlatformRunKarpenter) {

@@ -1,14 +1,13 @@
 import {
-  getInstallationModel,
   countPodsNeededToServe,
   isZoneSurvivalGuaranteed,
   judgeWorstCaseSurvival,
   listApiAndDnsWorkloads,
 } from '../../../core/cluster/failures/index.ts'
-import { requiredZoneCount, type DerivedView, type Config, type Edit } from '../../../core/index.ts'
+import { requiredZoneCount, type FormView, type Config, type Edit } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { podComponentPaths, type PodComponentId } from '../../form/pod-components.ts'
-import type { QuestionEntry, FormState } from '../../form/step.ts'
+import type { DescribedView, QuestionEntry, FormState } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
 import { defineSpreadQuestion } from '../scheduling/topology-spread.ts'
 import { findMissedFailureTolerance } from './failures.ts'
@@ -29,7 +28,7 @@ export const zoneSwitch = defineSwitch(
     explainUnavailable: explainZoneObstacle,
     // This continues a text such as "Tolerates one failed node", but not "The API is down".
     describeForStepList: ({ config, view }) =>
-      isZoneSwitchOn(config, view) && toleratesNodeFailures(config, view) ? t`or a zone` : '',
+      isZoneSwitchOn(config, view) && toleratesNodeFailures(view) ? t`or a zone` : '',
   },
   isZoneSwitchOn,
   buildZoneSwitchEdits,
@@ -39,14 +38,14 @@ export const zoneSwitch = defineSwitch(
  * The switch is on if the scheduling rules keep enough pods outside every zone. Nothing else may stand in the
  * way either, such as a host cluster with too few zones.
  */
-function isZoneSwitchOn(config: Config, view: DerivedView): boolean {
-  const installation = getInstallationModel(config, view)
+function isZoneSwitchOn(config: Config, view: FormView): boolean {
+  const installation = view.installation
   const arePodsSpread = installation !== null && isZoneSurvivalGuaranteed(installation)
   return arePodsSpread && explainZoneObstacle(config, view) === null
 }
 
-function toleratesNodeFailures(config: Config, view: DerivedView): boolean {
-  const installation = getInstallationModel(config, view)
+function toleratesNodeFailures(view: DescribedView): boolean {
+  const installation = view.installation
   if (!installation || view.outage || view.nodeShortage) return false
   return (
     judgeWorstCaseSurvival(installation).tone === 'ok' && findMissedFailureTolerance(installation) === null
@@ -57,8 +56,8 @@ function toleratesNodeFailures(config: Config, view: DerivedView): boolean {
  * Explains why an even spread over 3 zones cannot survive a zone failure, for example with one replica or 4
  * etcd members. Returns null if it can.
  */
-function explainZoneObstacle(config: Config, view: DerivedView): string | null {
-  const installation = getInstallationModel(config, view)
+function explainZoneObstacle(config: Config, view: FormView): string | null {
+  const installation = view.installation
   if (!installation) return t`Needs values that Helm accepts.`
   if (installation.store === 'sqlite') return t`Needs several replicas, which SQLite cannot have.`
   // An unknown number of zones counts as enough.
@@ -119,7 +118,7 @@ const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
 }
 
 function buildZoneSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
-  const installation = getInstallationModel(state.config, state.view)
+  const installation = state.view.installation
   if (!installation) return []
   const spreadAnswer = isOn ? 'always' : 'if-possible'
   return listApiAndDnsWorkloads(installation).flatMap(({ component }) =>

@@ -2,7 +2,7 @@ import {
   isMinorAtLeast,
   type JsonObject,
   allowNothingCidr,
-  type DerivedView,
+  type FormView,
   type Edit,
 } from '../../../core/index.ts'
 import { allOf, buildSetOrUnsetEdit, getDottedValue, withDottedValue } from '../../form/conditions.ts'
@@ -97,11 +97,11 @@ export const kubeletMetricsSwitch = defineSwitch(
   buildKubeletSwitchEdits,
 )
 
-const syncsRealNodes = ({ effectiveValues }: DerivedView): boolean =>
+const syncsRealNodes = ({ effectiveValues }: FormView): boolean =>
   getDottedValue(effectiveValues, `${syncedNodesPath}.enabled`) === true
 
 /** The status of a real node lists the images of all tenants, unless it is cleared. */
-const areNodeImagesVisible = (view: DerivedView): boolean =>
+const areNodeImagesVisible = (view: FormView): boolean =>
   syncsRealNodes(view) && getDottedValue(view.effectiveValues, clearImageStatusPath) !== true
 
 /**
@@ -158,11 +158,11 @@ const bypassFeaturePaths = [
 ]
 
 /** Lists the paths of the bypass features that are on. */
-export const listEnabledBypassFeatures = ({ effectiveValues }: DerivedView): readonly string[] =>
+export const listEnabledBypassFeatures = ({ effectiveValues }: FormView): readonly string[] =>
   bypassFeaturePaths.filter((path) => getDottedValue(effectiveValues, `${path}.enabled`) === true)
 
 /** Returns the edits that hide the images in the status of real nodes, if they are still visible. */
-export const buildHideNodeImagesEdits = (view: DerivedView): readonly Edit[] =>
+export const buildHideNodeImagesEdits = (view: FormView): readonly Edit[] =>
   areNodeImagesVisible(view) ? [buildSetOrUnsetEdit(clearImageStatusPath, true)] : []
 
 /** Holds if every isolation setting has its strict value. */

@@ -1,4 +1,4 @@
-import { asMap, type JsonObject, type DerivedView, type Path, type Edit } from '../../../core/index.ts'
+import { asMap, type JsonObject, type FormView, type Path, type Edit } from '../../../core/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import {
   listRequiredNetworkLists,
@@ -51,7 +51,7 @@ export const hasNetworkIsolation: ConfigCondition = (_, { effectiveValues }) =>
   getDottedValue(effectiveValues, `${networkPolicyPath}.enabled`) === true
 
 /** Returns the Pod Security level if it restricts anything. */
-export function readPodSecurityLevel({ effectiveValues }: DerivedView): 'baseline' | 'restricted' | null {
+export function readPodSecurityLevel({ effectiveValues }: FormView): 'baseline' | 'restricted' | null {
   const level = getDottedValue(effectiveValues, podSecurityPath)
   return level === 'baseline' || level === 'restricted' ? level : null
 }

@@ -2,7 +2,7 @@ import {
   asMap,
   isMinorAtLeast,
   resolveDeploymentMode,
-  type DerivedView,
+  type FormView,
   type Config,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
@@ -184,7 +184,7 @@ const networkRow: FormRow = {
 }
 
 /** Explains what fails and what stays reachable while internet access is off. */
-function getInternetNote(config: Config, view: DerivedView): string | null {
+function getInternetNote(config: Config, view: FormView): string | null {
   if (internetAccessSwitch.isActive(config, view)) return null
   if (!isMinorAtLeast(config.chart, '0.31'))
     return t`Without it, downloads and cloud APIs fail. Before vCluster 0.31, port 53 stays open to every address.`
@@ -267,7 +267,7 @@ export const isolationStep: Step = {
 }
 
 /** Names the enabled policies for the list of steps: `Quota, baseline, network`. */
-export function summariseIsolation(view: DerivedView, config: Config): string {
+export function summariseIsolation(view: FormView, config: Config): string {
   const syncsToHost = syncsWorkloadsToHost(config, view)
   const policyNames: string[] = []
   // A quota normally brings the default limits with it, so the limits are named only if there is no quota.

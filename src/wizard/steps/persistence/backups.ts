@@ -9,10 +9,9 @@ import {
   parseMinorNumber,
   listSnapshotChecks,
   tierNames,
-  deriveTopology,
   readBackupJobSettings,
   resolvePurpose,
-  type DerivedView,
+  type FormView,
   type Config,
   type Edit,
 } from '../../../core/index.ts'
@@ -105,7 +104,7 @@ export const hasBackupsOnlyInNamespace: ConfigCondition = (config, view) => {
 }
 
 /** Says how to take a manual backup. If no backup can be scheduled, the text starts with the reason. */
-export function getManualBackupAdvice(config: Config, view: DerivedView): string {
+export function getManualBackupAdvice(config: Config, view: FormView): string {
   const method = getBackupMethod(config, view)
   const canScheduleJob = resolveBackupTarget(config, view).store !== null
   if (canScheduleJob && method === 'etcdctl') return t`Take one with etcdctl, for example before an upgrade.`
@@ -114,14 +113,13 @@ export function getManualBackupAdvice(config: Config, view: DerivedView): string
   return obstacle ? `${obstacle} ${advice}` : advice
 }
 
-function getBackupMethod({ chart }: Config, { effectiveValues }: DerivedView): BackupMethod {
-  const { store } = deriveTopology(effectiveValues, chart)
+function getBackupMethod({ chart }: Config, { effectiveValues, topology }: FormView): BackupMethod {
   // A chart version that cannot be parsed counts as 0, which is older than any chart with snapshots.
-  return chooseBackupMethod(store, effectiveValues, parseMinorNumber(chart) ?? 0)
+  return chooseBackupMethod(topology.store, effectiveValues, parseMinorNumber(chart) ?? 0)
 }
 
 /** Explains why snapshots cannot be scheduled, or returns null if they can. */
-function explainSnapshotObstacle(config: Config, view: DerivedView): string | null {
+function explainSnapshotObstacle(config: Config, view: FormView): string | null {
   const method = getBackupMethod(config, view)
   if (method === 'etcdctl') return t`Snapshots do not support deployed etcd.`
   if (method === externalToolsMethod) return t`Snapshots are not meant for an external store.`

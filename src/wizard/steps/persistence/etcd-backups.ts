@@ -3,7 +3,7 @@ import {
   type BackupJob,
   backupSettingNames,
   type BackupTarget,
-  type DerivedView,
+  type FormView,
   findBackupTarget,
   listBackupJobChecks,
   buildBackupJobManifest,
@@ -57,7 +57,7 @@ const backupJobOwnedValues: OwnedValues = {
   },
 }
 
-export function resolveBackupTarget(config: Config, view: DerivedView): BackupTarget {
+export function resolveBackupTarget(config: Config, view: FormView): BackupTarget {
   if (resolveDeploymentMode(config)) return { store: null, obstacle: t`The backup job needs a host cluster.` }
   return findBackupTarget(view.effectiveValues, config.chart)
 }
@@ -139,7 +139,7 @@ export const etcdBackupRows: readonly FormRow[] = [
   },
 ]
 
-function describeCostAndRisk(config: Config, view: DerivedView): string | null {
+function describeCostAndRisk(config: Config, view: FormView): string | null {
   const sentences: string[] = []
   if (resolveBackupTarget(config, view).store === 'sqlite') {
     // Measured with vCluster 0.37.0-rc.1.

@@ -1,4 +1,4 @@
-import { type DerivedView, isObject } from '../../../core/index.ts'
+import { type FormView, isObject } from '../../../core/index.ts'
 import { beforeVersion, sinceVersion, getDottedValue } from '../../form/conditions.ts'
 import type { ConfigCondition, FieldEntry, FormRow } from '../../form/step.ts'
 
@@ -111,7 +111,7 @@ export function buildSnapshotSettingsRow(section: SnapshotSection): FormRow {
   }
 }
 
-export function areSnapshotsScheduled(section: SnapshotSection, view: DerivedView): boolean {
+export function areSnapshotsScheduled(section: SnapshotSection, view: FormView): boolean {
   const settings = getDottedValue(view.effectiveValues, section.path)
   if (!isObject(settings)) return false
   return section.hasEnabledKey ? settings['enabled'] === true : Object.keys(settings).length > 0

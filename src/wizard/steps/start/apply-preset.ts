@@ -1,10 +1,4 @@
-import {
-  applyPatch,
-  type Config,
-  type DeploymentMode,
-  deriveTopology,
-  resolveDeploymentMode,
-} from '../../../core/index.ts'
+import { applyPatch, type Config, type DeploymentMode, resolveDeploymentMode } from '../../../core/index.ts'
 import { changeAnswer } from '../../actions/change-answer.ts'
 import { type ActionEnvironment, applyEditsToConfig, buildFormState } from '../../actions/question-input.ts'
 import { backingStoreQuestion } from '../backing-store/choice.ts'
@@ -63,6 +57,6 @@ type FormState = ReturnType<typeof buildFormState>
 /** Checks whether the zone switch was on, and the preset has left only one replica of the control plane. */
 function leavesZoneSwitchStuck(oldState: FormState, newState: FormState): boolean {
   if (zoneSwitch.read(oldState) !== 'on') return false
-  const { controlPlaneReplicas } = deriveTopology(newState.view.effectiveValues, oldState.config.chart)
+  const { controlPlaneReplicas } = newState.view.topology
   return controlPlaneReplicas <= 1
 }

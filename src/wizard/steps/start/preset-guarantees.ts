@@ -1,4 +1,4 @@
-import { type Store, type Topology, deriveTopology, type Config } from '../../../core/index.ts'
+import type { Store, Topology, Config } from '../../../core/index.ts'
 import { listSavedAnswers, hasSavedValues } from '../../actions/saved-answers.ts'
 import { whenSettingIsTrue } from '../../form/conditions.ts'
 import type { ConfigWithView } from '../../form/step.ts'
@@ -52,7 +52,7 @@ const guaranteeChecksByPresetId: Readonly<Partial<Record<PresetId, GuaranteeChec
 function isGuaranteeKept(presetId: PresetId, state: ConfigWithView): boolean {
   const checkGuarantee = guaranteeChecksByPresetId[presetId]
   if (!checkGuarantee) return true
-  const topology = deriveTopology(state.view.effectiveValues, state.config.chart)
+  const topology = state.view.topology
   return checkGuarantee(topology, state)
 }
 

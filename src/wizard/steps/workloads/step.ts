@@ -1,4 +1,4 @@
-import { asMap, type DerivedView, type Config } from '../../../core/index.ts'
+import { asMap, type FormView, type Config } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { not, getDottedValue } from '../../form/conditions.ts'
 import { toRow, syncsWorkloadsToHost } from '../../form/field.ts'
@@ -124,7 +124,7 @@ const featureParentPaths = ['sync.toHost', 'sync.fromHost', 'integrations']
 const switchlessFeatureConditions = [whenInValuesFile('networking.replicateServices'), hasStartupObjects]
 
 /** The binding of the OIDC administrators is a startup manifest too, but belongs to Access. */
-function hasStartupObjects(_: Config, { minimalOverrides }: DerivedView): boolean {
+function hasStartupObjects(_: Config, { minimalOverrides }: FormView): boolean {
   const { manifests, ...others } = asMap(getDottedValue(minimalOverrides, 'experimental.deploy.vcluster'))
   return (
     Object.keys(others).length > 0 ||
@@ -133,7 +133,7 @@ function hasStartupObjects(_: Config, { minimalOverrides }: DerivedView): boolea
 }
 
 /** Names the first features that are in use, and counts the rest: `Ingresses, nodes, 2 more`. */
-export function summariseWorkloads(view: DerivedView, config: Config): string {
+export function summariseWorkloads(view: FormView, config: Config): string {
   if (!syncsWorkloadsToHost(config, view)) return t`Nothing is synced`
   const activeFeatures = namedFeatures.filter(({ isActive }) => isActive(config, view))
   const shownNames = activeFeatures.slice(0, maxShownNames).map(({ getName }) => getName())
@@ -144,7 +144,7 @@ export function summariseWorkloads(view: DerivedView, config: Config): string {
 }
 
 /** Counts the features that the values turn on, apart from `namedFeatures`. */
-function countUnnamedFeatures(view: DerivedView, config: Config): number {
+function countUnnamedFeatures(view: FormView, config: Config): number {
   const enabledPaths = listEnabledFeaturePaths(view)
   const unnamedPaths = enabledPaths.filter(
     (path) => !namedFeatures.some(({ sectionPath }) => sectionPath === path),
@@ -155,7 +155,7 @@ function countUnnamedFeatures(view: DerivedView, config: Config): number {
 }
 
 /** Lists the synced kinds and integrations that the values file turns on: `integrations.istio`. */
-function listEnabledFeaturePaths({ minimalOverrides }: DerivedView): readonly string[] {
+function listEnabledFeaturePaths({ minimalOverrides }: FormView): readonly string[] {
   const enabledPaths: string[] = []
   for (const parentPath of featureParentPaths) {
     for (const key of Object.keys(asMap(getDottedValue(minimalOverrides, parentPath)))) {
