@@ -19,7 +19,7 @@ import { deriveTopology, type Topology } from './cluster/topology/topology.ts'
 // Defines the view that is derived from a config, and computes the cheap part of it: the merged values.
 
 /** What follows from the values alone, without templates or rules. */
-export interface ValuesView {
+interface ValuesView {
   /** The chart defaults and the overrides, merged as Helm does it. */
   readonly effectiveValues: JsonObject
   /** The overrides without those that equal a default: the content of the values file. */
@@ -75,7 +75,32 @@ const mergeWithDefaults = memoizeRecent((defaults: JsonObject, overrides: JsonOb
   return { effectiveValues: computeEffectiveValues(defaults, minimalOverrides), minimalOverrides }
 }, cachedMergeCount)
 
-export function deriveValuesOnly(config: Config, catalog: Catalog): ValuesView {
+export function deriveValuesView(config: Config, catalog: Catalog): ValuesView {
   const values = mergeWithDefaults(catalog.defaults, config.overrides)
   return { ...values, topology: deriveTopology(values.effectiveValues, config.chart) }
+}
+
+/**
+ * Computes only the effective values and the minimal overrides, and leaves the other fields empty. It needs
+ * no templates or rules, so the form can be shown before they are loaded. Actions never get this view.
+ */
+export function deriveValuesOnly(config: Config, catalog: Catalog): DerivedView {
+  return {
+    ...deriveValuesView(config, catalog),
+    valuesYaml: '',
+    findings: [],
+    mutedFindings: [],
+    acceptedFindings: [],
+    manifests: [],
+    installation: null,
+    helmRejections: [],
+    manualHostChecks: [],
+    hostCheckResults: [],
+    openQuestions: [],
+    licenceFindings: [],
+    valuesToFill: [],
+    runningChanges: null,
+    nodeShortage: null,
+    outage: null,
+  }
 }

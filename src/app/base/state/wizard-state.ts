@@ -6,7 +6,6 @@ import {
   getCatalogToInstall,
   type LoadedChart,
   deriveValuesOnly,
-  type ValuesView,
   type DerivedView,
   type Config,
 } from '../../../core/index.ts'
@@ -118,29 +117,10 @@ export function setTeam(teamPolicy: TeamPolicy | undefined): void {
   recomputeOutputs()
 }
 
-/** What the page shows while `areOutputsReady` is false. */
-const pendingOutputs: Omit<DerivedView, keyof ValuesView> = {
-  valuesYaml: '',
-  findings: [],
-  mutedFindings: [],
-  acceptedFindings: [],
-  manifests: [],
-  installation: null,
-  helmRejections: [],
-  manualHostChecks: [],
-  hostCheckResults: [],
-  openQuestions: [],
-  licenceFindings: [],
-  valuesToFill: [],
-  runningChanges: null,
-  nodeShortage: null,
-  outage: null,
-}
-
 /** Derives the view of a config. Until the engine for its chart is loaded, the view has no outputs. */
 export function deriveConfigView(config: Config, catalog = getWizardState().catalog): DerivedView {
   const matchingEngine = findMatchingEngine(config)
-  if (!matchingEngine) return { ...deriveValuesOnly(config, catalog), ...pendingOutputs }
+  if (!matchingEngine) return deriveValuesOnly(config, catalog)
   const state = wizardStore.getState()
   // The engine reuses whatever is unchanged since the last settled state.
   const settledState = state?.areOutputsReady ? getSettledState(state) : null

@@ -28,7 +28,7 @@ const weekdayField: CronField = { min: 0, max: 6, names: 'sun mon tue wed thu fr
 const fieldsInOrder = [minuteField, hourField, dayOfMonthField, monthField, weekdayField]
 
 /** Matches `TZ=UTC ` or `CRON_TZ=Europe/Berlin ` at the start of a schedule. */
-const timeZonePattern = /^(?:CRON_)?TZ=\S+ +/
+const timeZonePattern = /^(?:CRON_)?TZ=(\S+) +/
 const aliasPattern = /^@(?:yearly|annually|monthly|weekly|daily|midnight|hourly)$/
 /** Matches one item of a field's comma-separated list, such as `*`, `5`, `mon-fri` or `0-30/10`. */
 const itemPattern = /^(?:[*?]|(?<start>\w+)(?:-(?<end>\w+))?)(?:\/(?<step>\d+))?$/
@@ -53,6 +53,10 @@ export function explainInvalidCron(text: string): string | null {
     }
   }
   return null
+}
+
+export function readCronTimeZone(text: string): string | null {
+  return timeZonePattern.exec(text)?.[1] ?? null
 }
 
 export function removeCronTimeZone(text: string): string {

@@ -1,6 +1,7 @@
 import {
   createConfigMapCheckLister,
   apiServerMountedFiles,
+  metadataAuditPolicy,
   readApiServerFlag,
   resolveDeploymentMode,
   type JsonObject,
@@ -22,16 +23,6 @@ import { buildMountedFileItemMatchers, withFileMountedForApiServer } from './mou
 const policyFile = apiServerMountedFiles.auditPolicy
 const policyFileName = policyFile.fileName
 const logPathFlag = '--audit-log-path'
-
-/** Our policy logs no request or response bodies, so the contents of Secrets stay out of the log. */
-const metadataPolicy = `apiVersion: audit.k8s.io/v1
-kind: Policy
-omitStages: [RequestReceived]
-rules:
-  - level: None
-    nonResourceURLs: [/healthz*, /livez*, /readyz*]
-  - level: Metadata
-`
 
 /**
  * Our policy is stored in a pod annotation, so it needs no object on the host cluster, and changing it
@@ -118,7 +109,7 @@ export const auditGroup: FieldGroup = {
 
 function readAuditAnswer(values: JsonObject): 'off' | 'metadata' | 'own' {
   if (readApiServerFlag(values, policyFile.flagName) === '') return 'off'
-  return getDottedValue(values, policyAnnotationPath) === metadataPolicy ? 'metadata' : 'own'
+  return getDottedValue(values, policyAnnotationPath) === metadataAuditPolicy ? 'metadata' : 'own'
 }
 
 function buildOverridesForAnswer(state: FormState, answer: string): JsonObject {
@@ -132,7 +123,7 @@ function buildOverridesForAnswer(state: FormState, answer: string): JsonObject {
   if (answer === 'own') return withFileMountedForApiServer(values, policyFile)
 
   values = withFileMountedForApiServer(values, policyFile, annotationVolumeSource)
-  return withDottedValue(values, policyAnnotationPath, metadataPolicy)
+  return withDottedValue(values, policyAnnotationPath, metadataAuditPolicy)
 }
 
 /**

@@ -5,6 +5,7 @@ import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { buildAddHostManifestEdit, editList, fix } from '../../engine/fixes.ts'
 import type { Fix, RuleContext } from '../../engine/rule.ts'
 import { isObject } from '../../../text/json.ts'
+import { buildEgressPolicyManifest } from '../../../chart/generators/egress-policy.ts'
 
 // These helpers tell which traffic the network policies of the chart allow, and build fixes that allow more.
 // An `egressRule` is one entry in the `egress` list of a Kubernetes NetworkPolicy.
@@ -151,24 +152,4 @@ export function buildAllowEgressFix(
     )
   }
   return fix.toConfirm(title, ...listPaths.map((path) => editList.append(context, path, egressRule)))
-}
-
-/**
- * Builds a NetworkPolicy for charts that have no setting for egress rules. The label `release` also selects
- * the pods of etcd.
- */
-function buildEgressPolicyManifest(egressRule: JsonObject): string {
-  return `apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: {{ .Release.Name }}-egress
-spec:
-  podSelector:
-    matchLabels:
-      release: {{ .Release.Name | quote }}
-  policyTypes:
-    - Egress
-  egress:
-    - ${JSON.stringify(egressRule)}
-`
 }

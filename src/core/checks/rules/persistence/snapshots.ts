@@ -8,7 +8,7 @@ import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { checkSnapshotDirectory, checkSnapshotStorage } from './snapshot-storage.ts'
-import { isValidSnapshotTimeZone } from './go-time-zones.ts'
+import { isValidSnapshotTimeZone } from '../../../text/formats/go-time-zones.ts'
 
 // vCluster Platform can take snapshots of a virtual cluster on a schedule. The chart accepts any such
 // settings, so these rules check them: the backing store, the schedule, where snapshots are kept, and for how

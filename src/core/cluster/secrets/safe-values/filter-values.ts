@@ -1,6 +1,8 @@
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../../text/json.ts'
 import { areKeysFixedBySchema, getItemPlace, getKeyPlace, type KnownPlace, getRootPlace } from './places.ts'
 import { isValueSafeInPlace } from './safe-values.ts'
+import { isWizardValue } from './wizard-values.ts'
+import { isWizardGeneratedText } from './wizard-texts.ts'
 
 // Removes the possible secrets from Helm values. A value is "safe" if it cannot be a secret. There are two
 // ways for a value to be safe:
@@ -77,6 +79,8 @@ export function filterValues(values: JsonObject, wizardIndex: WizardValuesIndex)
  * Returns the safe part of a value, or undefined if no part is safe. Records the possible secrets in `state`.
  */
 function keepSafePart(value: Json, location: ValueLocation, state: FilterState): Json | undefined {
+  if (isWizardValue(location.pathWithoutIndices, value, { isKnownPlace: location.place !== null }))
+    return value
   if (Array.isArray(value) && value.length > 0) return keepListIfSafe(value as JsonArray, location, state)
   if (isObject(value) && Object.keys(value).length > 0) return keepSafeEntries(value, location, state)
   if (isSafeLeaf(value, location, state.wizardIndex)) return value
@@ -118,7 +122,9 @@ function isSafeLeaf(
   wizardIndex: WizardValuesIndex,
 ): boolean {
   if (typeof value === 'string' || typeof value === 'number') {
-    const fitsPlace = place !== null && isValueSafeInPlace(place, value)
+    const fitsPlace =
+      place !== null &&
+      (isValueSafeInPlace(place, value) || isWizardGeneratedText(String(value), isSafeEgressRule))
     return fitsPlace || wizardIndex.hasValue(pathWithoutIndices, value)
   }
   // The other leaves contain no text, but their key could be a secret. For example, a user may paste a
@@ -126,6 +132,12 @@ function isSafeLeaf(
   const mayKeyBeSecret = place === null || place.isUserKey === true
   if (mayKeyBeSecret) return wizardIndex.hasPath(pathWithoutIndices)
   return true
+}
+
+/** A rule in our NetworkPolicy is as safe as in the setting that newer charts have for it. */
+function isSafeEgressRule(rule: JsonObject): boolean {
+  const values = { policies: { networkPolicy: { extraControlPlaneRules: [rule] } } }
+  return filterValues(values, indexWizardValues({})).possibleSecrets.length === 0
 }
 
 /**

@@ -140,6 +140,9 @@ const resourceNamePattern =
  * `limits`. Otherwise returns null.
  */
 function findUndeclaredKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
+  // Before chart 0.32, the settings of `snapshots.auto` were here, without a schema.
+  if (parent.key === 'platform' && key === 'autoSnapshot')
+    return { key, schemaNode: getRootPlace().schemaNode?.children.get('snapshots')?.children.get('auto') }
   const isGatewayReferenceField = parent.key === 'parentRefs' && gatewayReferenceFields.has(key)
   // The caller has its own checks for keys such as `name` and `port`, so the place needs no pattern.
   if (isGatewayReferenceField) return { key }

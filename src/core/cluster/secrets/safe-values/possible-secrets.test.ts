@@ -3,6 +3,7 @@ import lifetimes from '../../../chart/catalog/lifetimes.json'
 import { type Config, defaultConfig, emptyStartingPoint } from '../../../config.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { separatePossibleSecrets } from './possible-secrets.ts'
+import { buildEgressPolicyManifest } from '../../../chart/generators/egress-policy.ts'
 
 const nest = (inner: Json, key: string): Json =>
   key === '[]' ? [inner] : { [key === '*' ? 'own' : key]: inner }
@@ -181,11 +182,11 @@ test.each<{ path: string; value: Json }>([
   expect(split(valuesAt(path, value)).safeConfig.overrides).toEqual({})
 })
 
-const env = (value: string) => valuesAt(`${pod}.env`, [{ name: 'GOGC', value }])
+const env = (value: string) => valuesAt(`${pod}.env`, [{ name: 'MINE', value }])
 
 test('text of a starting point stays until the user changes it', () => {
   const text =
-    'controlPlane:\n  statefulSet:\n    env:\n      # Less garbage\n      - {name: GOGC, value: "200"}\n'
+    'controlPlane:\n  statefulSet:\n    env:\n      # Less garbage\n      - {name: MINE, value: "200"}\n'
   const rest = { text, start: { presetId: 'large', presetOptions: [], text } }
   const parts = split(env('200'), rest)
   expect(parts.safeConfig).toMatchObject({ overrides: env('200') })
@@ -288,3 +289,29 @@ test.each([
     expect(split(overrides, { start }).safeConfig.overrides).toEqual(isKept ? overrides : {})
   },
 )
+
+const buildPolicy = (cidr: string) => buildEgressPolicyManifest({ to: [{ ipBlock: { cidr } }] })
+
+test.each<{ path: string; ours: Json; other: Json }>([
+  { path: 'sleep.auto.schedule', ours: 'TZ=Europe/Berlin 0 7 * * 1-5', other: 'TZ=hunter2 0 7 * * 1-5' },
+  { path: 'external.platform.autoSnapshot.schedule', ours: '*/5 * * * *', other: '*/48151623 * * * *' },
+  { path: 'sleepMode.timeZone', ours: 'Asia/Kolkata', other: 'UTC#hunter2' },
+  {
+    path: `${pod}.env[]`,
+    ours: { name: 'GOMEMLIMIT', value: '6144MiB' },
+    other: { name: 'PIN', value: '6144MiB' },
+  },
+  {
+    path: 'snapshots.auto',
+    ours: { storage: { type: 's3' } },
+    other: { hunter2: { storage: { type: 's3' } } },
+  },
+  {
+    path: 'experimental.deploy.host.manifestsTemplate',
+    ours: buildPolicy('fd00::/8'),
+    other: buildPolicy('hunter2'),
+  },
+])('$path keeps our own form, but no text that resembles it', ({ path, ours, other }) => {
+  expect(split(valuesAt(path, ours)).possibleSecrets).toEqual([])
+  expect(split(valuesAt(path, other)).safeConfig.overrides).toEqual({})
+})

@@ -62,7 +62,7 @@ export const safeValuePatterns = {
   /** Azure's machine types have capitals. */
   machineType: matchWhole(String.raw`${labelValue}|Standard_\w{1,30}`),
   /** `key=value:effect`, as in the setting `enforceTolerations`. */
-  toleration: matchWhole(String.raw`\*|${labelKey}(?:=${labelValue})?(?::${taintEffect})?`),
+  toleration: matchWhole(String.raw`\*|${labelKey}(?:=${labelValue})?(?::${taintEffect}?)?`),
   featureGates: matchList(String.raw`[\w./-]{1,80}=(?:true|false)`),
   /** Names of admission plugins, controllers, claims and the like. */
   identifiers: matchList(String.raw`[\w*./-]{1,80}:?`),

@@ -1,7 +1,8 @@
 import { safeValuePatterns, assignPatternsToKeys, splitOnWhitespace } from './safe-value-patterns.ts'
 import { isHarmlessFlag } from '../harmless-keys.ts'
 import type { KnownPlace } from './places.ts'
-import { isWizardGeneratedText } from './wizard-texts.ts'
+import { isSafeSchedule } from './wizard-values.ts'
+import { isKnownTimeZone } from '../../../text/formats/go-time-zones.ts'
 
 // Decides whether a value cannot be a secret, so that it may be part of the URL of the page. A value is safe
 // if it has the shape that its place in the values expects. Under `storageClassName`, for example, only the
@@ -76,9 +77,11 @@ function isPlaceForNumbers(place: KnownPlace): boolean {
 }
 
 function isTextSafeInPlace(place: KnownPlace, text: string): boolean {
-  if (text === '' || isWizardGeneratedText(text)) return true
+  if (text === '') return true
   if (place.kubernetesType?.enumValues?.includes(text)) return true
   if (place.key === 'extraArgs') return isHarmlessFlag(text)
+  if (place.key === 'schedule') return isSafeSchedule(text)
+  if (place.key.toLowerCase() === 'timezone') return isKnownTimeZone(text)
   if (enumKeys.has(place.key)) return knownEnumValues.has(text)
   return safePatternsByKey.get(place.key)?.test(text) ?? false
 }

@@ -23,14 +23,14 @@ const ianaAbbreviations = [
   'WET',
 ]
 
-/**
- * Checks whether vCluster Platform accepts a time zone. Go opens a file of that name, so the case matters:
- * `Europe/Berlin` is valid, but `europe/berlin` is not.
- */
+/** vCluster Platform reads the text after a `#` as an offset from UTC. */
 export function isValidSnapshotTimeZone(timeZone: string): boolean {
-  // Go accepts an empty name and `Local`. The Platform reads the text after a `#` as an offset from UTC.
-  const isSpecialName = timeZone === '' || timeZone === 'Local'
-  if (isSpecialName || timeZone.includes('#')) return true
+  return timeZone.includes('#') || isKnownTimeZone(timeZone)
+}
+
+/** Go opens a file of that name, so the case matters: `Europe/Berlin` is valid, but `europe/berlin` is not. */
+export function isKnownTimeZone(timeZone: string): boolean {
+  if (timeZone === '' || timeZone === 'Local') return true
   if (threeCapitalsPattern.test(timeZone)) return ianaAbbreviations.includes(timeZone)
 
   // Each part of a real name starts with a capital. That also excludes offsets such as +01:00, which only
