@@ -44,3 +44,9 @@ test('a command that overrides its own file is no conflict', async () => {
     ),
   ).toMatchObject({ result: { text: `${telemetryOff}\n` } })
 })
+
+test('more than 20 blocks are refused with that limit', async () => {
+  const blocks = Array.from({ length: 21 }, (_, index) => flag(`a${index}`))
+  expect(await offer(...blocks.slice(1))).toMatchObject({ count: 20 })
+  expect(await offer(...blocks)).toEqual({ refusal: expect.stringContaining('at most 20') })
+})

@@ -39,7 +39,12 @@ export async function findWrappedSettings(paste: Paste, context: OfferContext): 
 async function offerCodeBlocks(paste: Paste, context: OfferContext): Promise<MergeOffer | null> {
   const { catalog } = context
   const texts = listCodeBlocks(paste.snippet)
-  if (texts.length < 2 || texts.length > maxCodeBlocks) return null
+  if (texts.length < 2) return null
+  if (texts.length > maxCodeBlocks) {
+    return {
+      refusal: t`It has ${texts.length} code blocks, but at most ${maxCodeBlocks} can be merged. Undo, and paste fewer at a time.`,
+    }
+  }
   const imports = await Promise.all(texts.map((text) => importValues(text, catalog)))
   const blocks = imports
     .filter((block) => block !== null)

@@ -6,6 +6,8 @@ import type { MergedPaste } from './merge-snippet.ts'
 import type { SnippetPlace } from './places.ts'
 import type { PastedSnippet, SnippetRepair } from './snippet.ts'
 import { groupItems } from '../../text/values/group-by.ts'
+import { isBackupJob } from '../../chart/generators/backup-settings.ts'
+import { readEmbeddedManifest, splitManifestTexts } from '../../text/values/manifest-text.ts'
 
 export interface PasteSummary {
   readonly headline: string
@@ -14,6 +16,7 @@ export interface PasteSummary {
 
 const maxShownValueLength = 40
 const maxOfferedPlaces = 3
+const maxNamedManifests = 10
 
 const clausesByRepair: Readonly<Record<SnippetRepair, () => string>> = {
   fence: () => t`removes the code fence`,
@@ -44,9 +47,33 @@ export function describeMerge(
         : t`Merged into your file at ${formatPath(place.path)}.`,
     sentence: [
       buildSentence(place, snippet, clauses.length > 0 ? clauses : [t`changes no setting`]),
+      ...describeLostManifests(changes),
       ...describeSkippedRemovals(snippet, oldText, text),
     ].join(' '),
   }
+}
+
+/** One setting holds many manifests, and the wizard has written some of them without showing their text. */
+function describeLostManifests(changes: readonly PathChange[]): readonly string[] {
+  const names = changes.flatMap(({ path, before, after }) => {
+    if (!/^manifests(?:Template)?$/.test(path.at(-1) ?? '')) return []
+    const keptNames = new Set(nameManifests(after))
+    return nameManifests(before).filter((name) => !keptNames.has(name))
+  })
+  if (names.length === 0) return []
+  const list = names.slice(0, maxNamedManifests).join(', ')
+  const otherCount = names.length - maxNamedManifests
+  return [otherCount > 0 ? t`That removes ${list}, and ${otherCount} more.` : t`That removes ${list}.`]
+}
+
+function nameManifests(text: Json | undefined): readonly string[] {
+  if (typeof text !== 'string') return []
+  return splitManifestTexts(text).flatMap((manifest) => {
+    const { kind, name } = readEmbeddedManifest(manifest)
+    const title = `${kind} ${name.replaceAll(/\{\{ *\.Release\.Name[^{}]*\}\}/g, 'NAME')}`.trim()
+    if (kind === '') return []
+    return isBackupJob(manifest) ? t`the backup job (${title})` : title
+  })
 }
 
 /** A merge only adds and replaces, so a line that a diff removes may stay. */

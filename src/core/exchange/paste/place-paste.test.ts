@@ -4,6 +4,9 @@ import { loadCatalog } from '../../chart/catalog/load-catalog.ts'
 import { buildMergeFix } from '../../checks/text-findings.ts'
 import { placePaste, mayWrapSettings, mergeWrappedSettings } from './place-paste.ts'
 import { importText } from '../../../import/import-text.ts'
+import { buildBackupJobManifest, defaultBackupJob } from '../../chart/generators/backup-job.ts'
+import { buildDisruptionBudgetManifest } from '../../chart/generators/disruption-budget.ts'
+import { dumpYaml } from '../../text/values/write-yaml.ts'
 
 const catalog = await loadCatalog('0.36')
 const chart036 = { schema: catalog?.schema ?? {}, defaults: catalog?.defaults ?? {} }
@@ -333,5 +336,36 @@ test.each([
   expect(paste('telemetry: {enabled: false}\n^', `@@ -9 +9 @@ ${key}:\n${lines}`)).toMatchObject({
     kind: 'merged',
     text: expect.stringMatching(`${key}:\n +${merged}`),
+  })
+})
+
+test.each([
+  { what: 'a list', shown: ['command:', '  - a'], rest: ['  - b', '  - c'] },
+  { what: 'a named item', shown: ['env:', '  - name: A'], rest: ['    value: b'] },
+  { what: 'a block string', shown: ['workingDir: |', '  a'], rest: ['  b'] },
+])('a diff that ends inside $what keeps the rest of it', ({ shown, rest }) => {
+  const lines = [...shown, ...rest].map((line) => `    ${line}\n`)
+  const file = `controlPlane:\n  statefulSet:\n    imagePullPolicy: Never\n${lines.join('')}`
+  const context = shown.map((line) => `     ${line}\n`).join('')
+  const diff = `@@ -2,4 +2,4 @@ controlPlane:\n   statefulSet:\n-    imagePullPolicy: Never\n+    imagePullPolicy: Always\n${context}`
+  expect(paste(`${file}^`, diff)).toMatchObject({ kind: 'merged', text: file.replace('Never', 'Always') })
+  // In another file, the end of the diff cannot be located.
+  expect(paste(`${file.replace('Never', 'IfNotPresent')}^`, diff)).toMatchObject({
+    kind: 'inserted',
+    sentence: expect.stringContaining('a merge would delete the rest'),
+  })
+})
+
+const withManifests = (...texts: readonly string[]) =>
+  dumpYaml({ experimental: { deploy: { host: { manifestsTemplate: texts.join('---\n') } } } })
+
+test('a paste that replaces the manifests names those that go', () => {
+  const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: mine\n'
+  const ours = [buildDisruptionBudgetManifest('vcluster-etcd'), buildBackupJobManifest(defaultBackupJob)]
+  expect(paste(`${withManifests(...ours, configMap)}^`, withManifests(configMap))).toMatchObject({
+    text: withManifests(configMap),
+    sentence: expect.stringMatching(
+      /That removes PodDisruptionBudget NAME-etcd, the backup job \(CronJob [\w-]+\)\.$/,
+    ),
   })
 })

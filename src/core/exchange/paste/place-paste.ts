@@ -10,7 +10,7 @@ import type { Shape } from '../../text/paste/shape.ts'
 import { inputLimits } from '../../text/values/limits.ts'
 import { buildPathTree } from '../../text/values/pattern-tree.ts'
 import { parseValuesDocumentCached } from '../../text/values/read-document.ts'
-import { isSameJson } from '../../text/values/tree.ts'
+import { formatPath, isSameJson } from '../../text/values/tree.ts'
 import { insertAsText, locatePasteCursor, type Paste, type PasteCursor } from './cursor.ts'
 import { describeMerge, describeNewFile, namePlaces, type PasteSummary } from './describe-paste.ts'
 import { type Insertion, inspectInsertion } from './fit.ts'
@@ -20,6 +20,7 @@ import { type PastedSnippet, readSnippet } from './snippet.ts'
 import { listMergeChanges } from '../../text/merge/merge-values.ts'
 import { readFileHeader } from '../../text/values/comments/file-header.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
+import { completeDiffContext, findValueCutByDiff } from './partial-diff.ts'
 
 export { insertAsText, type Paste }
 
@@ -53,10 +54,10 @@ export function placePaste(
   if (paste.isOwnCopy && isBesideItsOriginal(paste)) return null
   const root = getShape(schema)
   const cursor = locatePasteCursor(paste)
-  const snippet = readSnippet(paste.snippet)
+  const oldFile = parseValuesDocumentCached(paste.text)
+  const snippet = readSnippet(oldFile ? completeDiffContext(paste.snippet, oldFile) : paste.snippet)
   if (isValueOrComment(paste, snippet, cursor, root)) return null
   const insertion = inspectInsertion(paste, root)
-  const oldFile = parseValuesDocumentCached(paste.text)
   // People paste a copy in order to edit it. Until then, Findings reports what it repeats.
   const disturbsOthers = insertion.movesOthers || (insertion.repeatsKey && !paste.isOwnCopy)
   if (!disturbsOthers && fitsAsText(insertion, snippet, cursor, root)) return null
@@ -89,6 +90,7 @@ export function placePaste(
   // Only the key in the hunk header is known, so the keys between it and the lines of the diff are missing.
   const lacksParentKeys = snippet.hasHunkHeader && place?.known === 1 && place.misfits > 0
   const result = place && !lacksParentKeys && mergeAt(place, snippet, target)
+  if (result && 'refusal' in result) return insert(result.refusal)
   if (!result) return insert(explainAlias(paste) ?? explainMissingPlace(snippet, offered, root), choices)
   // A key that only Kubernetes or a nested block lacks is a finding, and no reason to move the lines.
   const isSameAsText =
@@ -145,7 +147,7 @@ export function mergeWrappedSettings(
   const target = buildMergeTarget(paste, locatePasteCursor(paste), defaults)
   if (!target || !reading || reading.known === 0) return null
   const result = mergeAt({ ...reading, path: [] }, snippet, target)
-  return result && { count: listMergeChanges({}, values).length, result }
+  return result && 'text' in result ? { count: listMergeChanges({}, values).length, result } : null
 }
 
 /** Returns null if the rest of the file is unreadable. */
@@ -191,9 +193,18 @@ function hasSameValues(plainText: string, mergedText: string): boolean {
   )
 }
 
-function mergeAt(place: SnippetPlace, snippet: PastedSnippet, target: MergeTarget): PlacedPaste | null {
+function mergeAt(
+  place: SnippetPlace,
+  snippet: PastedSnippet,
+  target: MergeTarget,
+): PlacedPaste | { readonly refusal: string } | null {
   const merged = mergeSnippet(target, place)
   if (!merged) return null
+  const cutPath = findValueCutByDiff(merged, snippet, target.file.source)
+  if (cutPath)
+    return {
+      refusal: t`The diff does not show all of your ${formatPath(cutPath)}, so a merge would delete the rest. Undo, and make the change manually.`,
+    }
   const { text } = merged
   return target.file.source.trim() === ''
     ? { kind: 'replaced', text, choices: [], ...describeNewFile(place, snippet) }
@@ -207,7 +218,7 @@ function listChoices(
 ): PlacedPaste['choices'] {
   return namePlaces(places, snippet).flatMap(({ name, place }) => {
     const result = mergeAt(place, snippet, target)
-    return result ? [{ name, result }] : []
+    return result && 'text' in result ? [{ name, result }] : []
   })
 }
 

@@ -42,6 +42,7 @@ export interface PastedSnippet {
   readonly removedLineCount: number
   /** What a diff removes, without marks and indentation. */
   readonly diffRemovals: readonly string[]
+  readonly isDiff: boolean
   readonly hasHunkHeader: boolean
   /** Why there is no reading, if there is none. */
   readonly explainAt: (shape: Shape) => string | null
@@ -67,6 +68,7 @@ export function readSnippet(pastedText: string): PastedSnippet {
   const facts = {
     ...classifySnippet(text),
     diffRemovals: listDiffRemovals(pastedText, indentedLines),
+    isDiff: repairs.includes('marks') && /^[> ]*\+/m.test(pastedText),
     hasHunkHeader: /^[> ]*@@ .* @@ \w/m.test(pastedText),
     isDamaged: cleaned.repairedDamage.length > 0,
     removedLineCount: lines.length - cleaned.textWithoutRemovedLines.split('\n').length,
