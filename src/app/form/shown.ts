@@ -55,6 +55,8 @@ function hasContentBesidesRows(group: FieldGroup, { config, view }: FormState): 
   // host cluster.
   const isSyncedKindsTable = group.customComponent === 'synced'
   if (isSyncedKindsTable) return syncsWorkloadsToHost(config, view)
+  // This component only adds to the row of its switch.
+  if (group.customComponent === 'cloud-identity') return false
   return (group.customComponent ?? group.table ?? group.tabs) !== undefined
 }
 

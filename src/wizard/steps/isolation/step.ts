@@ -35,6 +35,7 @@ import { internetAccessSwitch, kubeletMetricsSwitch, tokensInSecretsSwitch } fro
 import { isolationPolicySections } from './policy-sections.ts'
 import { syncRealNodesSwitch } from '../workloads/features.ts'
 import { describeSmallerQuota } from '../high-availability/size-texts.ts'
+import { whenSyncedOrSet } from '../../form/synced-workloads.ts'
 
 // The form of the Isolation step, which restricts tenants: quota, default limits, Pod Security, network
 // isolation and a node pool.
@@ -198,7 +199,7 @@ function getInternetNote(config: Config, view: FormView): string | null {
 
 const buildSwitchRow = (rowSwitch: SwitchEntry, note: NonNullable<FormRow['note']>): FormRow => ({
   title: rowSwitch.title,
-  when: rowSwitch.when ?? syncsWorkloadsToHost,
+  when: rowSwitch.when ?? whenSyncedOrSet(rowSwitch.paths),
   entries: [rowSwitch],
   note,
 })
@@ -222,7 +223,7 @@ const poolTolerationsPath = 'sync.toHost.pods.enforceTolerations'
 
 const nodePoolRow: FormRow = {
   title: 'Node pool',
-  when: syncsWorkloadsToHost,
+  when: whenSyncedOrSet([poolLabelsPath, poolTolerationsPath]),
   note: (config, view) => {
     const syncsRealNodes = syncRealNodesSwitch.isActive(config, view)
     return syncsRealNodes

@@ -25,6 +25,7 @@ import {
 import { dnsZoneFields } from './dns-zones.ts'
 import { sleepWhenIdleSection } from './sleep.ts'
 import { whenInValuesFile } from '../../form/switch.ts'
+import { limitToSyncedWorkloads, limitEntryToSyncedWorkloads } from '../../form/synced-workloads.ts'
 
 // The collapsible sections of the Workloads step, for settings that few people need. A section's `summarise`
 // returns a short text about its current state.
@@ -118,7 +119,6 @@ const importsGateways = whenSettingIsTrue('sync.fromHost.gateways.enabled')
 
 const gatewaysSection: FormRow = {
   title: 'Gateway API',
-  when: syncsWorkloadsToHost,
   entries: [
     gatewaySwitch,
     {
@@ -138,7 +138,6 @@ const gatewaysSection: FormRow = {
 
 const customResourcesSection: FormRow = {
   title: 'Custom resources (CRDs)',
-  when: syncsWorkloadsToHost,
   entries: [
     {
       path: 'sync.toHost.customResources',
@@ -157,7 +156,6 @@ const customResourcesSection: FormRow = {
 
 const operatorsSection: FormRow = {
   title: 'cert-manager, External Secrets, Istio, KubeVirt',
-  when: syncsWorkloadsToHost,
   entries: [
     certManagerSwitch,
     {
@@ -200,7 +198,6 @@ const metricsServicePath = 'integrations.metricsServer.apiService.service'
 
 const volumesDevicesAndClassesSection: FormRow = {
   title: 'Volumes, devices and classes',
-  when: syncsWorkloadsToHost,
   entries: [
     tenantPersistentVolumesSwitch,
     snapshotSwitch,
@@ -216,7 +213,6 @@ const volumesDevicesAndClassesSection: FormRow = {
 
 const syncOptionsSection: FormRow = {
   title: 'Sync options',
-  when: syncsWorkloadsToHost,
   entries: [
     {
       path: 'sync.toHost.secrets.all',
@@ -306,8 +302,7 @@ const networkSection: FormRow = {
       help: 'The DNS suffix of Services.',
       format: 'dns-subdomain',
     },
-    ...showOnlyWhen(
-      syncsWorkloadsToHost,
+    ...[
       {
         path: 'networking.advanced.fallbackHostCluster',
         title: 'Fall back to the host’s DNS',
@@ -329,7 +324,7 @@ const networkSection: FormRow = {
         title: 'Proxy kubelets by IP',
         help: 'Creates one Service on the host for each node.',
       },
-    ),
+    ].map(limitEntryToSyncedWorkloads),
     ...showOnlyWhen(
       not(syncsWorkloadsToHost),
       { path: 'networking.podCIDR', title: 'Pod CIDR', help: 'Must not overlap the node network.' },
@@ -345,11 +340,13 @@ const networkSection: FormRow = {
 
 export const workloadCollapsibleSections: readonly FormRow[] = [
   startupInstallSection,
-  gatewaysSection,
-  operatorsSection,
-  customResourcesSection,
-  sleepWhenIdleSection,
-  volumesDevicesAndClassesSection,
-  syncOptionsSection,
+  ...[
+    gatewaysSection,
+    operatorsSection,
+    customResourcesSection,
+    sleepWhenIdleSection,
+    volumesDevicesAndClassesSection,
+    syncOptionsSection,
+  ].map(limitToSyncedWorkloads),
   networkSection,
 ]

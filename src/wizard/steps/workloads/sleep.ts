@@ -6,7 +6,6 @@ import {
   sinceVersion,
   getDottedValue,
 } from '../../form/conditions.ts'
-import { syncsWorkloadsToHost } from '../../form/field.ts'
 import type { ConfigCondition, FormRow, StepEntry } from '../../form/step.ts'
 import { toNonEmptyTextOr } from '../../form/format-values.ts'
 import { defineFeatureSwitch, whenInValuesFile } from '../../form/switch.ts'
@@ -54,7 +53,6 @@ const layouts: readonly SleepLayout[] = [
 
 export const sleepWhenIdleSection: FormRow = {
   title: 'Sleep when idle',
-  when: syncsWorkloadsToHost,
   entries: layouts.flatMap((layout) => [defineSleepSwitch(layout), ...defineSleepFields(layout)]),
   summarise: (config, view) => {
     const layout = layouts.find((candidate) => whenSleepIsOn(candidate)(config, view))

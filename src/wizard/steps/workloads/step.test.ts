@@ -30,14 +30,14 @@ const switches = workloadsStep.groups
 async function open(chart: string, overrides: JsonObject = {}) {
   const version = await loadChartOfMinor(chart)
   if (!version) throw new Error(`No chart ${chart}`)
-  const inputOf = (config: FormState['config']): FormState => ({
+  const inputOf = (config: FormState['config']) => ({
     config,
     view: derive(config, version),
     catalog: version.catalog,
   })
   return {
     start: inputOf({ ...defaultConfig, chart, overrides }),
-    choose: (input: FormState, entry: QuestionEntry, answer: string): FormState =>
+    choose: (input: FormState, entry: QuestionEntry, answer: string) =>
       inputOf({ ...give(input.config, buildQuestionFromEntry(entry), answer, environment), aside: [] }),
   }
 }
@@ -46,7 +46,7 @@ const isOffered = (entry: QuestionEntry, input: FormState): boolean =>
   entry.when?.(input.config, input.view) !== false && entry.answers(input).length > 0
 
 /** A licence is not something that a switch can write. */
-const faultsOf = ({ view }: FormState): readonly string[] =>
+const faultsOf = ({ view }: { view: ReturnType<typeof derive> }): readonly string[] =>
   view.findings
     .filter(({ severity, rule }) => severity !== 'info' && !/^pro-|licen[cs]e/.test(rule))
     .map(({ rule }) => rule)

@@ -17,6 +17,7 @@ import { sleepsWhenIdle } from './sleep.ts'
 import { whenInValuesFile } from '../../form/switch.ts'
 import { virtualClusterManifestsPath, isWizardAdministratorBinding } from '../access/administrators.ts'
 import { splitSettingIntoItems } from '../../set-ups/items.ts'
+import { limitToSyncedWorkloads } from '../../form/synced-workloads.ts'
 
 // The form of the Workloads step: what tenants may use of the host cluster, and what is synced. The file also
 // writes the step's summary for the list of steps.
@@ -33,7 +34,6 @@ export const workloadsStep: Step = {
   groups: [
     {
       title: 'Use the host cluster for',
-      when: syncsWorkloadsToHost,
       customComponent: 'cloud-identity',
       rows: [
         toRow(ingressSwitch),
@@ -41,11 +41,10 @@ export const workloadsStep: Step = {
         { ...toRow(syncRealNodesSwitch), followUpEntries: [visibleNodesQuestion] },
         toRow(metricsSwitch),
         toRow(cloudIdentitySwitch),
-      ],
+      ].map(limitToSyncedWorkloads),
     },
     {
       title: 'Shared with the host cluster',
-      when: syncsWorkloadsToHost,
       rows: [
         toRow({
           path: 'networking.replicateServices',
@@ -55,7 +54,7 @@ export const workloadsStep: Step = {
         }),
         toRow(defineSyncFromHostField('secrets', 'Secrets')),
         toRow(defineSyncFromHostField('configMaps', 'ConfigMaps')),
-      ],
+      ].map(limitToSyncedWorkloads),
     },
     {
       title: 'Install on the cluster’s own nodes',

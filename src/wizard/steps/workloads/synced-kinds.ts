@@ -7,9 +7,9 @@ import {
   type Path,
 } from '../../../core/index.ts'
 import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
-import { syncsWorkloadsToHost } from '../../form/field.ts'
 import { t } from '../../../i18n/index.ts'
 import type { QuestionEntry, FormTableRow, FormTable } from '../../form/step.ts'
+import { whenSyncedOrSet } from '../../form/synced-workloads.ts'
 
 // The table "All synced resources" of the Workloads step. It has one row for each kind of object that the
 // chart can sync, with a control for each direction. The rows are derived from the chart's schema (its
@@ -122,9 +122,7 @@ export function buildSyncedKindQuestion(syncedKind: SyncedKind): QuestionEntry {
     paths: [syncedKind.path],
     title: titlesByDirection[syncedKind.direction],
     help: '',
-    // A switch that is in the file stays in view with private nodes, so that the user can take it out.
-    when: (config, view) =>
-      syncsWorkloadsToHost(config, view) || getAtPath(view.minimalOverrides, path) !== undefined,
+    when: whenSyncedOrSet([syncedKind.path]),
     answers: ({ catalog }) => {
       if (!supportsSetting(catalog, path)) return []
       const onOffAnswers = [
