@@ -33,6 +33,7 @@ import { SyncTable } from './questions/SyncTable.tsx'
 import { Hardening } from './questions/Hardening.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 import type { Component } from '../../ui/jsx/jsx-runtime.ts'
+import { ZoneGap } from './questions/ZoneGap.tsx'
 
 // Renders a step of the wizard from its definition in `src/wizard`. A step consists of groups. A group has a
 // heading, a panel with rows of fields, and sometimes a table or a custom React component.
@@ -52,6 +53,7 @@ const customContentByName: Readonly<Record<CustomComponentName, CustomContent>> 
   access: { Component: AccessMethods, position: 'replacesPanel' },
   stores: { Component: StoreTable, position: 'abovePanel' },
   failures: { Component: FailureCards, position: 'replacesGroup' },
+  zones: { Component: ZoneGap, position: 'lastInPanel' },
   nodes: { Component: NodesRow, position: 'replacesGroup' },
   backups: { Component: Backups, position: 'replacesPanel' },
   'cloud-identity': { Component: CloudIdentityIfEnabled, position: 'lastInPanel' },

@@ -25,6 +25,7 @@ import {
 import { setUps } from '../set-ups/index.ts'
 import { getEntryElementId } from '../steps/field-index.ts'
 import { listScalars } from '../../core/text/values/list-scalars.ts'
+import { hostEvents, learn } from './hosts.fixture.ts'
 
 const samples: Readonly<Record<string, Json>> = {
   quantity: '750m',
@@ -54,7 +55,7 @@ function sampleFor(
 
 /** Something that a user does. The numbers select among what the page offers at that moment. */
 export interface Move {
-  readonly kind: 'choose' | 'type' | 'half-type' | 'fix' | 'undo' | 'reload'
+  readonly kind: 'choose' | 'type' | 'half-type' | 'fix' | 'undo' | 'reload' | 'host'
   readonly which: number
   readonly answer: number
 }
@@ -71,6 +72,7 @@ const kinds = [
   'fix',
   'undo',
   'reload',
+  'host',
 ] as const
 const number = fc.noBias(fc.nat(9999))
 
@@ -81,6 +83,12 @@ export const anyMove: fc.Arbitrary<Move> = fc.record({
 })
 export const click: fc.Arbitrary<Move> = fc.record({
   kind: fc.constant('choose'),
+  which: number,
+  answer: number,
+})
+
+export const moveWithoutTyping: fc.Arbitrary<Move> = fc.record({
+  kind: fc.constantFrom('choose', 'choose', 'choose', 'fix', 'host'),
   which: number,
   answer: number,
 })
@@ -161,6 +169,10 @@ function take(config: Config, step: Move): readonly [Config, string] {
   if (step.kind === 'type') return typeInField(config, step)
   if (step.kind === 'half-type') return halfType(config, step)
   if (step.kind === 'reload') return [reloaded(config) ?? config, 'reload']
+  if (step.kind === 'host') {
+    const event = pick(hostEvents, step.which) ?? 'forget'
+    return [learn(config, event), `host: ${event}`]
+  }
   if (step.kind === 'fix') {
     const { fix } = pick(fixesOf(config), step.which) ?? {}
     return fix ? [acted(config, { type: 'fix', patch: fix.patch }), `fix ${fix.title}`] : [config, '']

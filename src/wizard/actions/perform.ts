@@ -28,6 +28,8 @@ import { updateSetUps } from './update-set-ups.ts'
 import { changeAnswerWithRebase, buildSettingQuestion } from './rebase.ts'
 import { omitRemovedSettings } from '../../core/chart/releases/removed-settings.ts'
 import { explainImpossiblePreset } from '../steps/start/impossible-preset.ts'
+import { recordZoneDecisions } from '../steps/high-availability/zone-rules.ts'
+import { keepDecidedValues, listChangedPaths, recordDecisions } from './decisions.ts'
 
 // The entry point of the wizard's logic: `performAction` takes a config and a user action, and returns the
 // new config.
@@ -51,7 +53,21 @@ export { readSelectedAndOwnValuesAnswers } from '../steps/start/preset-guarantee
 export function performAction(config: Config, action: Action, environment: ActionEnvironment): Config {
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
   const newConfig = runActionHandler(config, action, patch, environment)
-  return settlePurpose(config, fitToChart(config, newConfig, action, patch), action, patch)
+  const fittedConfig = fitToChart(config, newConfig, action, patch)
+  return settlePurpose(config, noteDecisions(config, fittedConfig, action, patch), action, patch)
+}
+
+/** Fields note their own edits, and an opened file decides nothing. */
+function noteDecisions(oldConfig: Config, newConfig: Config, action: Action, patch: ConfigPatch): Config {
+  if (action.type === 'answer') return recordZoneDecisions(newConfig)
+  const isTypedInEditor = action.type === 'edit-without-follow-ups' && !patch.start
+  if (isTypedInEditor) return recordDecisions(newConfig, listChangedPaths(oldConfig, newConfig))
+  return recordDecisions(newConfig, listEditedPaths(oldConfig, patch.edits ?? []))
+}
+
+/** An edit may repeat the present value, or write a whole map or one field of a list. */
+function listEditedPaths(config: Config, edits: readonly Edit[]): readonly Path[] {
+  return [...edits.map(({ path }) => path), ...listChangedPaths(config, applyPatch(config, { edits }))]
 }
 
 /**
@@ -230,7 +246,7 @@ function handleFieldInput(
   const newConfig = updateSetUps(config, applyEditsToConfig(formState, edits), environmentWithoutManifests)
   // Apply the removals again, so that no set-up refills a field that the user has emptied to retype it.
   const removals = edits.filter(({ op }) => op === 'unset')
-  return applyPatch(newConfig, { edits: removals })
+  return recordDecisions(applyPatch(newConfig, { edits: removals }), listEditedPaths(config, edits))
 }
 
 /**
@@ -259,6 +275,7 @@ function findToggleAffectingQuestions(
  * applied as an answer, which also migrates renamed settings.
  */
 function applyPatchWithFollowUps(config: Config, patch: ConfigPatch, environment: ActionEnvironment): Config {
+  if (isOnlyAboutHost(patch)) return followHostFacts(config, patch, environment)
   const { chart: chartMinor, ...otherChanges } = patch
   // A new name or host cluster also changes values, such as label selectors.
   const adaptedConfig = applyPatchAndAdapt(config, otherChanges)
@@ -266,6 +283,22 @@ function applyPatchWithFollowUps(config: Config, patch: ConfigPatch, environment
   return chartMinor === undefined
     ? newConfig
     : handleAnswer(newConfig, buildChartAnswer(chartMinor), environment)
+}
+
+const hostFactIds = ['platform', 'kubeVersion', 'nodes', 'zones']
+
+function isOnlyAboutHost({ host, cluster = {}, confirmedChecks: _checks, ...others }: ConfigPatch): boolean {
+  const hasHostFact = host !== undefined || hostFactIds.some((id) => id in cluster)
+  return hasHostFact && Object.keys(others).length === 0
+}
+
+/** Facts change only what nobody chose, and nothing in a running release. Forget changes no value. */
+function followHostFacts(config: Config, patch: ConfigPatch, environment: ActionEnvironment): Config {
+  const adaptedConfig = applyPatchAndAdapt(config, patch)
+  const isRunning = adaptedConfig.cluster.previous !== null || config.release.isUpgrade
+  if (isRunning || patch.host === null)
+    return applyPatch(adaptedConfig, { overrides: config.overrides, text: config.text })
+  return keepDecidedValues(config, updateSetUps(config, adaptedConfig, environment))
 }
 
 function buildChartAnswer(chartMinor: string): AnswerAction {

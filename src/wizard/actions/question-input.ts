@@ -4,7 +4,7 @@ import {
   isSameJson,
   getAtPath,
   type Manifest,
-  deriveValuesOnly,
+  deriveValuesView,
   type Edit,
   type FormView,
   type Config,
@@ -47,7 +47,7 @@ export function buildFormState(
 ): FormState {
   const catalog = getCatalog(config.chart)
   const view: FormView = {
-    ...deriveValuesOnly(config, catalog),
+    ...deriveValuesView(config, catalog),
     get manifests() {
       return renderManifests(config)
     },
@@ -106,6 +106,7 @@ const customAnswer = 'custom'
 /** Converts a `QuestionEntry`, which is how a step of the form declares a question, to a `Question`. */
 export const buildQuestionFromEntry = (entry: QuestionEntry): Question => ({
   id: entry.questionId,
+  areAnswerSettingsEdited: (formState) => entry.areAnswerSettingsEdited?.(formState) ?? false,
   read: (formState) => entry.read(formState) ?? customAnswer,
   applyAnswer: (formState, answer) =>
     applyEditsToConfig(formState, answer === customAnswer ? [] : entry.applyAnswer(formState, answer)),

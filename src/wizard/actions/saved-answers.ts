@@ -56,9 +56,30 @@ export function rewriteSavedValues(
   { exceptQuestionId }: { readonly exceptQuestionId?: string } = {},
 ): Config {
   const rewrittenAnswers = config.aside.map((savedAnswer) => {
-    const isExcepted = getQuestionId(savedAnswer) === exceptQuestionId
+    const isExcepted = getQuestionId(savedAnswer) === exceptQuestionId || isNote(savedAnswer)
     if (isExcepted || !hasSavedValues(savedAnswer)) return savedAnswer
     return { ...savedAnswer, plain: rewrite(savedAnswer.plain), wanted: rewrite(savedAnswer.wanted) }
   })
   return applyPatch(config, { aside: rewrittenAnswers })
+}
+
+/**
+ * A note says where the values come from. It has the shape of a saved answer, so that earlier releases can
+ * read the draft, but it holds neither settings nor anything that the user typed.
+ */
+type NoteId = 'decisions' | 'lost-facts' | 'zone-answer'
+
+const noteQuestionId = 'notes'
+
+export const isNote = (savedAnswer: SavedAnswer): boolean => getQuestionId(savedAnswer) === noteQuestionId
+
+export function readNote(config: Config, id: NoteId): JsonObject {
+  return config.aside.find((saved) => isNote(saved) && saved.answer === id)?.wanted ?? {}
+}
+
+export function withNote(config: Config, id: NoteId, content: JsonObject): Config {
+  if (isSameJson(readNote(config, id), content)) return config
+  const others = config.aside.filter((saved) => !isNote(saved) || saved.answer !== id)
+  const note = { choice: noteQuestionId, answer: id, plain: {}, wanted: content }
+  return applyPatch(config, { aside: isSameJson(content, {}) ? others : [...others, note] })
 }

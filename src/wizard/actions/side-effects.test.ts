@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { getAtPath } from '../../core/index.ts'
 import { describeSideEffects } from './side-effects.ts'
-import { clicked, firstVisit, inputOf } from './wander.fixture.ts'
+import { clicked, firstVisit, inputOf, typed } from './wander.fixture.ts'
 
 test('rules that the wizard wrote and updates are not called an entry of the user', () => {
   const before = clicked(firstVisit(), 'platform: eks', 'network-isolation: on', 'etcd-backups: s3')
@@ -10,4 +10,18 @@ test('rules that the wizard wrote and updates are not called an entry of the use
   expect(getAtPath(after.overrides, path)).not.toEqual(getAtPath(before.overrides, path))
   const states = { stateBefore: inputOf(before), stateAfter: inputOf(after), currentState: inputOf(after) }
   expect(describeSideEffects({ questionId: 'platform', stepId: 'start', ...states })).not.toContain('egress')
+})
+
+function describeThrowAway(before: ReturnType<typeof firstVisit>): string {
+  const after = inputOf(clicked(before, 'preset: throw-away'))
+  const states = { stateBefore: inputOf(before), stateAfter: after, currentState: after }
+  return describeSideEffects({ questionId: 'preset', stepId: 'start', ...states })
+}
+
+test.each(['try-out', 'ha'])('a starting point says that it resets the 1Gi typed into %s', (preset) => {
+  const config = clicked(firstVisit(), `preset: ${preset}`)
+  expect(describeThrowAway(config)).toBe('')
+  expect(
+    describeThrowAway(typed(config, 'controlPlane.statefulSet.resources.requests.memory', '1Gi')),
+  ).toContain('instead of 1Gi')
 })

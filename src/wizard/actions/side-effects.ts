@@ -27,8 +27,14 @@ import { differsFromStartingPoint } from '../steps/start/starting-point-diff.ts'
 import { allPresets } from '../steps/start/presets.ts'
 import { withComponentPrefix } from '../summary/settings.ts'
 import { describeLoweredMemory, describeResizedMemory } from '../steps/high-availability/size-texts.ts'
-import { isSizedSetting, readSize, smallestSize } from '../steps/high-availability/memory-sizes.ts'
+import {
+  isSizedSetting,
+  listSizedSettings,
+  readSize,
+  smallestSize,
+} from '../steps/high-availability/memory-sizes.ts'
 import { sizeQuestion } from '../steps/high-availability/size-question.ts'
+import { isDecided } from './decisions.ts'
 
 // Writes the sentence that tells the user what else an answer has changed, such as "The control plane now has
 // 3 replicas".
@@ -130,8 +136,16 @@ function describeReplicasAndVolumes(event: AnswerEvent): readonly string[] {
 
 function describeMemory({ questionId, stateBefore, stateAfter }: AnswerEvent): string | null {
   if (questionId === sizeQuestion.questionId) return describeLoweredMemory(stateBefore, stateAfter)
-  const hadLargerSize = (readSize(stateBefore) ?? 0) > smallestSize
-  return hadLargerSize ? describeResizedMemory(stateBefore, stateAfter) : null
+  const size = readSize(stateBefore)
+  if (size === null) return null
+  // The smallest size is also that of most starting points.
+  const { config } = stateBefore
+  const wasChosen =
+    size > smallestSize ||
+    listSizedSettings(stateBefore, size).some(
+      ({ path }) => isDecided(config, path) || differsFromStartingPoint(config, path),
+    )
+  return wasChosen ? describeResizedMemory(stateBefore, stateAfter) : null
 }
 
 function hasChangedReplicas({ stateBefore, stateAfter }: AnswerEvent): boolean {

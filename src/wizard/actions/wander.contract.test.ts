@@ -10,6 +10,7 @@ import {
   type Json,
   type Path,
   resolvePurpose,
+  separatePossibleSecrets,
   deriveTopology,
   type Config,
 } from '../../core/index.ts'
@@ -23,6 +24,7 @@ import {
   clickOf,
   fixesOf,
   type Move,
+  moveWithoutTyping,
   pick,
   reloaded,
   type Walk,
@@ -30,6 +32,7 @@ import {
 } from './moves.fixture.ts'
 import {
   acted,
+  clicked,
   environment,
   type Control,
   controlsOf,
@@ -43,6 +46,7 @@ import {
 } from './wander.fixture.ts'
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
 import { mergeWarningsByCause } from '../../core/checks/engine/same-cause.ts'
+import { hostEvents, learn } from './hosts.fixture.ts'
 
 const numRuns = isExhaustive ? 100 : 3
 vi.setConfig({ testTimeout: 60_000 + numRuns * 2000 })
@@ -178,6 +182,7 @@ const related = [
   /^(?:preset|store|failures|volume|disruption-budgets)$/,
   /^(?:preset|failures|nodes-.*|zones-.*|api-access|scheme)$/,
   /^(?:preset|pods)$/,
+  /^(?:zone-failure|zones-.*)$/,
   /^(?:platform|scheme|api-access)$/,
   /^(?:distro|chart|kubernetes-minor)$/,
   /^(?:quota|default-limits)$/,
@@ -336,3 +341,72 @@ function isShown(config: Config, path: Path): boolean {
 
 test('no click leaves values whose control is hidden', () =>
   expect(wander(click, hidesNothing)).toBeGreaterThan(numRuns))
+
+function survivesFacts(visited: Config, [step, host]: readonly [Move, Move], { typed }: Walk): Trial {
+  const [control, answer] = clickOf(visited, step) ?? []
+  if (!control || answer === undefined || !isValid(visited)) return null
+  const config = control.click(visited, answer)
+  const events = [host.which, host.answer].map((index) => pick(hostEvents, index) ?? 'forget')
+  const next = learn(config, ...events)
+  // Set-ups follow the platform, which the facts state as long as the user does not.
+  const hasNewPlatform = [learn(config, ...events.slice(0, 1)), next].some(
+    ({ cluster }) => cluster.platform !== config.cluster.platform,
+  )
+  if (hasNewPlatform) return null
+  const kept = typed.filter(
+    ([path, value]) => value !== undefined && getAtPath(config.overrides, path) === value,
+  )
+  const read = (at: Config) => [
+    controlNamed(at, control.name)?.chosen ?? answer,
+    kept.map(([path]) => getAtPath(at.overrides, path)),
+  ]
+  return [`${control.name}: ${answer}; ${events.join('; ')}`, read(next), read(config)]
+}
+
+test('facts change no answer, and nothing that was typed', () =>
+  expect(
+    wander(anyMove, (config, more, walk) =>
+      survivesFacts(config.cluster.platform ? config : clicked(config, 'platform: eks'), more, walk),
+    ),
+  ).toBeGreaterThan(numRuns))
+
+function survivesLessKnowledge(config: Config): Trial {
+  const known = learn(config, 'three zones')
+  const results = [learn(known, 'node names'), learn(known, 'forget')].map(resultOf)
+  return ['check the host, and paste less or forget', results, [resultOf(known), resultOf(known)]]
+}
+
+test('a shorter paste and Forget change no value', () =>
+  expect(wander(anyMove, survivesLessKnowledge)).toBeGreaterThan(numRuns))
+
+const listLinkGaps = (config: Config) => separatePossibleSecrets(config).possibleSecrets
+
+test('with nothing typed, the link is complete', () =>
+  expect(
+    wander(moveWithoutTyping, (config) => ['read the address', listLinkGaps(config), []]),
+  ).toBeGreaterThan(numRuns))
+
+// Few walks would meet a new question, so each answer is also tried once.
+test.each(['chart: 0.24', 'chart: 0.30', 'oidc: on'])(
+  'after %s, every answer gives a complete link',
+  (first) => {
+    const config = clicked(firstVisit(), 'platform: eks', 'store: embedded-etcd', first)
+    const gaps = controlsOf(config)
+      .filter(({ name }) => !/^(?:synced|chart)/.test(name))
+      .flatMap((control) => control.answers.flatMap((answer) => listLinkGaps(control.click(config, answer))))
+    expect(gaps).toEqual([])
+  },
+)
+
+test('a switch stays in view with private nodes, until it is turned off', () => {
+  const ownNodes = clicked(firstVisit(), 'preset: own-nodes')
+  const hidden = controlsOf(firstVisit()).filter(
+    ({ name, answers }) =>
+      answers.includes('on') && !controlNamed(ownNodes, name) && !/^(?:synced|hardening)/.test(name),
+  )
+  expect(hidden.length).toBeGreaterThan(14)
+  for (const { name, chosen } of hidden) {
+    const config = clicked(firstVisit(), `${name}: ${chosen === 'on' ? 'off' : 'on'}`, 'preset: own-nodes')
+    expect([name, resultOf(clicked(config, `${name}: ${chosen}`))]).toEqual([name, resultOf(ownNodes)])
+  }
+})

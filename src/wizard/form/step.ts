@@ -237,6 +237,8 @@ export interface QuestionEntry {
   readonly read: (input: FormState) => string | null
   /** Returns the edits that give the question the answer `value`. */
   readonly applyAnswer: (input: FormState, value: string) => readonly Edit[]
+  /** While this holds, giving the current answer again writes its settings once more. */
+  readonly areAnswerSettingsEdited?: (input: FormState) => boolean
   readonly when?: ConfigCondition
   /**
    * Explains why other settings make the question unavailable; null if they do not. Its control then stays
@@ -347,6 +349,7 @@ export type CustomComponentName =
   | 'access' // the ways to reach the API, in place of the rows
   | 'stores' // table of the backing stores
   | 'failures' // how many nodes may fail
+  | 'zones' // what the zone switch cannot guarantee, below its row
   | 'nodes' // what to do about missing nodes
   | 'backups' // the rows, followed by a link to the runbook
   | 'cloud-identity' // how to give a service account a cloud identity, below the rows

@@ -40,6 +40,7 @@ type SwitchDeclaration = Pick<
   | 'dependsOnPaths'
   | 'describeForStepList'
   | 'explainUnavailable'
+  | 'areAnswerSettingsEdited'
   | 'summary'
 >
 

@@ -22,6 +22,7 @@ import { listSavedAnswers, rewriteSavedValues } from '../../actions/saved-answer
 import { internalOnlyAccessAnswer, buildAccessMethodEdits } from '../access/access-question.ts'
 import type { FormState } from '../../form/step.ts'
 import { chooseChartId } from '../../../core/chart/releases/resolve-version.ts'
+import { relabelDnsRules } from '../high-availability/zone-rules.ts'
 
 // The question that changes the chart version or the distribution, and converts the values accordingly. The
 // two are one question, because k3s and k0s need an older chart. An answer looks like `k3s@0.32`. In this
@@ -76,7 +77,7 @@ function convertToTargetChart(
 ): JsonObject {
   const valuesOfRunningRelease = oldConfig.cluster.previous?.values
   const convertedOverrides = convertOverrides(
-    keepBudgetsRemoved(overrides, oldConfig),
+    relabelDnsRules(keepBudgetsRemoved(overrides, oldConfig), oldConfig.chart, targetChart),
     catalogs.sourceCatalog,
     catalogs.targetCatalog,
     valuesOfRunningRelease,
@@ -198,7 +199,12 @@ function keepBudgetsRemoved(overrides: JsonObject, oldConfig: Config): JsonObjec
 
 /** Converts the values in the saved answers of all other questions to the new chart. */
 function convertSavedAnswers(config: Config, { sourceCatalog, targetCatalog }: CatalogChange): Config {
-  const convertValues = (values: JsonObject) => convertOverrides(values, sourceCatalog, targetCatalog)
+  const convertValues = (values: JsonObject) =>
+    convertOverrides(
+      relabelDnsRules(values, sourceCatalog.minor, targetCatalog.minor),
+      sourceCatalog,
+      targetCatalog,
+    )
   return rewriteSavedValues(config, convertValues, { exceptQuestionId: questionId })
 }
 

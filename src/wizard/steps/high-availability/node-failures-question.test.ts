@@ -205,8 +205,5 @@ test.each<[Config, string, string]>([
   [typed(plain, 'typo', 1), 'One replica', 'One replica'],
 ])('the step list says what the pods can survive (%#)', (config, counts, availability) => {
   const view = viewOf(config)
-  expect([describeReplicas(view, config), describeAvailability({ config, view })]).toEqual([
-    counts,
-    availability,
-  ])
+  expect([describeReplicas(view), describeAvailability({ config, view })]).toEqual([counts, availability])
 })

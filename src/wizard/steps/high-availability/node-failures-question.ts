@@ -24,6 +24,7 @@ import {
   isFailureToleranceMissed,
 } from './failures.ts'
 import { scaleToSurviveFailures } from './scale-replicas.ts'
+import { keepZoneAnswer } from './zone-rules.ts'
 
 // The question "How many nodes may fail?", and the texts that describe its current state. An answer sets the
 // backing store, the replicas, their anti-affinity and the disruption budgets.
@@ -45,7 +46,8 @@ export const nodeFailuresQuestion: Question = {
     return isNoneWithSqlite ? noneWithSqliteAnswer : answer
   },
   areAnswerSettingsEdited: isFailureToleranceMissed,
-  applyAnswer: ({ config, view }, answer, environment) => {
+  applyAnswer: (state, answer, environment) => {
+    const { config, view } = state
     const currentStore = view.topology.declaredStore
     const configWithStore = changeAnswer(
       config,
@@ -54,7 +56,11 @@ export const nodeFailuresQuestion: Question = {
       environment,
     )
     const toleratedFailures = toFailureCount(answer)
-    const scaledConfig = scaleToSurviveFailures(configWithStore, toleratedFailures, environment)
+    const scaledConfig = keepZoneAnswer(
+      state,
+      scaleToSurviveFailures(configWithStore, toleratedFailures, environment),
+      environment,
+    )
     if (toleratedFailures === 0)
       return applyPatch(scaledConfig, { overrides: withoutDisruptionBudgets(scaledConfig.overrides) })
 

@@ -15,7 +15,7 @@ import { yamlExamples } from '../../form/yaml-examples.ts'
 import { alertsSection } from './alerts.ts'
 import { disruptionBudgetsSwitch, hasDisruptionBudgets } from './budgets.ts'
 import { leaderElectionSection } from './leader-election.ts'
-import { zoneSwitch } from './zones.ts'
+import { describeOwnZoneRules, zoneSwitch } from './zones.ts'
 import { toRow, syncsWorkloadsToHost } from '../../form/field.ts'
 import { describeSize } from './size-texts.ts'
 import { sizeQuestion } from './size-question.ts'
@@ -247,7 +247,12 @@ export const highAvailabilityStep: Step = {
   id: 'high-availability',
   groups: [
     { title: 'Failed nodes', customComponent: 'failures' },
-    { title: 'Zones', isTitleHidden: true, rows: [{ title: zoneSwitch.title, entries: [zoneSwitch] }] },
+    {
+      title: 'Zones',
+      isTitleHidden: true,
+      customComponent: 'zones',
+      rows: [{ ...toRow(zoneSwitch), note: describeOwnZoneRules }],
+    },
     { title: 'Replicas', rows: replicaRows },
     { title: 'Available nodes', customComponent: 'nodes' },
     {

@@ -6,46 +6,62 @@ import {
 } from '../../../core/cluster/failures/index.ts'
 import { requiredZoneCount, type FormView, type Config, type Edit } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { podComponentPaths, type PodComponentId } from '../../form/pod-components.ts'
-import type { DescribedView, QuestionEntry, FormState } from '../../form/step.ts'
-import { defineSwitch } from '../../form/switch.ts'
-import { defineSpreadQuestion } from '../scheduling/topology-spread.ts'
+import type { PodComponentId } from '../../form/pod-components.ts'
+import type { ConfigWithView, DescribedView, FormState } from '../../form/step.ts'
+import { defineSwitch, diffOverridesToEdits } from '../../form/switch.ts'
 import { findMissedFailureTolerance } from './failures.ts'
+import { hasRequiredZoneRules, preferZones, requireZones, zoneQuestionId } from './zone-rules.ts'
 
 // The switch "Also survive the failure of a zone". It requires the pods of the control plane, etcd and
 // CoreDNS to spread over 3 zones. While it is off, that spread is only preferred.
 
-const questionId = 'zone-failure'
-
 export const zoneSwitch = defineSwitch(
   {
-    questionId,
+    questionId: zoneQuestionId,
     // A question shows the findings about its `paths`. This switch should show no findings.
     paths: [],
     dependsOnPaths: ['controlPlane.backingStore'],
     title: 'Also survive the failure of a zone',
     help: 'Needs nodes in 3 zones. Existing volumes do not move.',
-    explainUnavailable: explainZoneObstacle,
+    explainUnavailable: (config, view) =>
+      isZoneSwitchOn(config, view) ? null : explainZoneObstacle(config, view),
+    areAnswerSettingsEdited: (state) => (findZoneGap(state)?.kind ?? 'obstacle') !== 'obstacle',
+    summary: {
+      formatAnswer: (state) => {
+        const gap = findZoneGap(state)
+        return gap && describeZoneGap(gap)
+      },
+    },
     // This continues a text such as "Tolerates one failed node", but not "The API is down".
     describeForStepList: ({ config, view }) =>
-      isZoneSwitchOn(config, view) && toleratesNodeFailures(view) ? t`or a zone` : '',
+      survivesZoneFailure(config, view) && toleratesNodeFailures(view) ? t`or a zone` : '',
   },
   isZoneSwitchOn,
   buildZoneSwitchEdits,
 )
 
-/**
- * The switch is on if the scheduling rules keep enough pods outside every zone. Nothing else may stand in the
- * way either, such as a host cluster with too few zones.
- */
+/** Hand-written rules count only if they keep the whole promise, because the switch cannot take them back. */
 function isZoneSwitchOn(config: Config, view: FormView): boolean {
-  const installation = view.installation
+  return hasRequiredZoneRules(view.effectiveValues) || survivesZoneFailure(config, view)
+}
+
+export function describeOwnZoneRules(config: Config, view: FormView): string | null {
+  const isOnByOwnRules = !hasRequiredZoneRules(view.effectiveValues) && survivesZoneFailure(config, view)
+  return isOnByOwnRules ? t`Your own rules require this. Change them in Scheduling.` : null
+}
+
+/**
+ * The scheduling rules must keep enough pods outside every zone. Nothing else may stand in the way either,
+ * such as a host cluster with too few zones.
+ */
+function survivesZoneFailure(config: Config, view: FormView): boolean {
+  const { installation } = view
   const arePodsSpread = installation !== null && isZoneSurvivalGuaranteed(installation)
   return arePodsSpread && explainZoneObstacle(config, view) === null
 }
 
 function toleratesNodeFailures(view: DescribedView): boolean {
-  const installation = view.installation
+  const { installation } = view
   if (!installation || view.outage || view.nodeShortage) return false
   return (
     judgeWorstCaseSurvival(installation).tone === 'ok' && findMissedFailureTolerance(installation) === null
@@ -57,7 +73,7 @@ function toleratesNodeFailures(view: DescribedView): boolean {
  * etcd members. Returns null if it can.
  */
 function explainZoneObstacle(config: Config, view: FormView): string | null {
-  const installation = view.installation
+  const { installation } = view
   if (!installation) return t`Needs values that Helm accepts.`
   if (installation.store === 'sqlite') return t`Needs several replicas, which SQLite cannot have.`
   // An unknown number of zones counts as enough.
@@ -75,53 +91,40 @@ function explainZoneObstacle(config: Config, view: FormView): string | null {
     : t`Needs at least 2 control-plane replicas.`
 }
 
-// The wizard already has a kind of question that spreads the pods of one component. Its answer `always`
-// requires the spread, and `if-possible` prefers it. To build its edits, the switch defines such a question
-// for each component, and answers it. The user never sees these questions.
-
-interface ComponentPods {
-  /** The label `app` of the pods. It is null for CoreDNS, whose pods have other labels. */
-  readonly appLabel: string | null
-  readonly schedulingPath: string
+interface ZoneGap {
+  /** Further rules cannot remove an obstacle. */
+  readonly kind: 'obstacle' | 'rules' | 'dns-rule'
+  readonly reason: string
 }
 
-function defineZoneSpread({ appLabel, schedulingPath }: ComponentPods): QuestionEntry {
-  return defineSpreadQuestion({
-    // Every question needs an ID and a help text, even if it is not shown.
-    questionId,
-    appLabel,
-    constraintsPath: `${schedulingPath}.topologySpreadConstraints`,
-    spreadAcross: 'zones',
-    help: '',
-    // With these fields, a zone gets a second pod only when each of the 3 zones has one.
-    //
-    // We keep the default of `nodeTaintsPolicy` and `nodeAffinityPolicy`, so that a zone whose nodes have
-    // failed still counts.
-    //
-    // We do not set `matchLabelKeys`, which would make the scheduler ignore the old pods during a rolling
-    // update. For example, an update of 2 CoreDNS replicas has only 3 pods at a time, so each pod gets its
-    // own zone anyway.
-    fieldsWhenRequired: { maxSkew: 1, minDomains: requiredZoneCount },
-  })
+/** A missing rule for CoreDNS is no fault, because a starting point leaves it out. */
+export function describeZoneGap({ kind, reason }: ZoneGap): string {
+  return kind === 'dns-rule' ? reason : `${t`Not guaranteed`}. ${reason}`
 }
 
-const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
-  controlPlane: defineZoneSpread({
-    appLabel: 'vcluster',
-    schedulingPath: `${podComponentPaths.controlPlane}.scheduling`,
-  }),
-  etcd: defineZoneSpread({
-    appLabel: 'vcluster-etcd',
-    schedulingPath: `${podComponentPaths.etcd}.scheduling`,
-  }),
-  coredns: defineZoneSpread({ appLabel: null, schedulingPath: podComponentPaths.coredns }),
+/** Returns null if the switch is off, or keeps its promise. */
+export function findZoneGap({ config, view }: ConfigWithView): ZoneGap | null {
+  if (!hasRequiredZoneRules(view.effectiveValues)) return null
+  const obstacle = explainZoneObstacle(config, view)
+  if (obstacle !== null) return { kind: 'obstacle', reason: obstacle }
+  const components = listUnspreadComponents(view)
+  if (components.includes('etcd')) return { kind: 'rules', reason: t`Most etcd members may run in one zone.` }
+  if (components.includes('controlPlane'))
+    return { kind: 'rules', reason: t`Too many control-plane replicas may run in one zone.` }
+  if (components.length === 0) return null
+  return { kind: 'dns-rule', reason: t`All CoreDNS pods may still run in one zone.` }
+}
+
+function listUnspreadComponents({ installation }: FormView): readonly PodComponentId[] {
+  if (!installation) return []
+  return listApiAndDnsWorkloads(installation)
+    .filter((workload) => !isZoneSurvivalGuaranteed({ ...installation, workloads: [workload] }))
+    .map(({ component }) => component)
 }
 
 function buildZoneSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
-  const installation = state.view.installation
-  if (!installation) return []
-  const spreadAnswer = isOn ? 'always' : 'if-possible'
-  return listApiAndDnsWorkloads(installation).flatMap(({ component }) =>
-    zoneSpreadQuestions[component].applyAnswer(state, spreadAnswer),
-  )
+  const values = isOn
+    ? requireZones(state, listUnspreadComponents(state.view))
+    : preferZones(state.config.overrides)
+  return diffOverridesToEdits(state, values)
 }

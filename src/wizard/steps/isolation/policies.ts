@@ -19,6 +19,7 @@ import {
   computeNodePortQuotaUsage,
   buildRaisedQuota,
 } from './quota.ts'
+import { readLastKnownFacts } from '../start/known-facts.ts'
 
 // The switches for three policies: the ResourceQuota, the LimitRange (default requests and limits of
 // containers) and network isolation. Each policy has a set-up, which keeps the policy up to date when other
@@ -115,7 +116,7 @@ function buildQuotaForPods({ config, view }: FormState): JsonObject | null {
 /** Returns the values that make room in the quota for the Services of nodes, and for node ports. */
 function buildQuotaForServices({ config, view }: FormState): JsonObject {
   if (!hasQuota(config, view)) return {}
-  const nodeCount = config.host?.nodes?.length ?? config.cluster.nodes
+  const { nodeCount } = readLastKnownFacts(config)
   const serviceUsage = computeNodeServiceQuotaUsage(view.effectiveValues, nodeCount)
   const nodePortUsage = computeNodePortQuotaUsage(view.effectiveValues)
   return buildRaisedQuota(new Map([...serviceUsage, ...nodePortUsage]))
@@ -238,9 +239,9 @@ function updateNetworkPolicy(before: FormState, after: FormState): JsonObject {
 }
 
 function listRequiredLists({ config, view }: FormState): readonly RequiredNetworkList[] {
-  const { chart, cluster, release } = config
+  const { chart, release } = config
   return listRequiredNetworkLists(
-    { chartMinor: chart, platform: cluster.platform, releaseNamespace: release.namespace },
+    { chartMinor: chart, platform: readLastKnownFacts(config).platform, releaseNamespace: release.namespace },
     view.effectiveValues,
   )
 }

@@ -26,24 +26,27 @@ import {
 // constraint. It edits only the constraint for those pods, and leaves the user's other constraints alone.
 
 interface SpreadOptions {
-  readonly questionId: string
   /** The label `app` of the pods. It is null for CoreDNS, whose pods have other labels. */
   readonly appLabel: string | null
-  /** The dotted path of the list `topologySpreadConstraints`. */
-  readonly constraintsPath: string
   readonly spreadAcross: 'nodes' | 'zones'
   /**
    * Fixed fields for the answer "Required", such as `{ maxSkew: 1, minDomains: 3 }`. They replace the fields
    * of the old constraint, which may be too lenient to guarantee a spread.
    */
   readonly fieldsWhenRequired?: JsonObject
+}
+
+interface SpreadQuestionOptions extends SpreadOptions {
+  readonly questionId: string
+  /** The dotted path of the list `topologySpreadConstraints`. */
+  readonly constraintsPath: string
   readonly help: string
 }
 
-const topologyKeys = { nodes: nodeTopologyKey, zones: 'topology.kubernetes.io/zone' }
+export const topologyKeys = { nodes: nodeTopologyKey, zones: 'topology.kubernetes.io/zone' }
 
 /** Asks how pods of a workload spread across nodes or zones, and stores the answer in one constraint. */
-export function defineSpreadQuestion(options: SpreadOptions): QuestionEntry {
+export function defineSpreadQuestion(options: SpreadQuestionOptions): QuestionEntry {
   const isAcrossNodes = options.spreadAcross === 'nodes'
   const question: QuestionEntry = {
     questionId: options.questionId,
@@ -68,7 +71,7 @@ export function defineSpreadQuestion(options: SpreadOptions): QuestionEntry {
   return isAcrossNodes ? { ...question, summary: antiAffinitySummaryOptions } : question
 }
 
-function updateConstraints(
+export function updateConstraints(
   constraints: readonly Json[],
   answer: string,
   options: SpreadOptions,

@@ -1,6 +1,8 @@
 import {
   applyPatch,
   buildConfirmingPatch,
+  diffValues,
+  getAtPath,
   isSameJson,
   isObject,
   type Json,
@@ -9,12 +11,14 @@ import {
   buildDefaultInstaller,
   type ConfigPatch,
   type Config,
-  type Platform,
 } from '../../../core/index.ts'
 import { rewriteSavedValues } from '../../actions/saved-answers.ts'
 import { setUps } from '../../set-ups/index.ts'
-import { patchAndRegeneratePreset } from './regenerate-preset.ts'
+import { getPresetBaseline, patchAndRegeneratePreset } from './regenerate-preset.ts'
 import { buildStartingPointInput } from './write.ts'
+import { keepDecidedValues, recordDecisions } from '../../actions/decisions.ts'
+import { recordZoneDecisions } from '../high-availability/zone-rules.ts'
+import { keepLostFacts, readLastKnownFacts } from './known-facts.ts'
 
 // Adapts the values when the user changes a fact that they depend on: the name or namespace of the release,
 // or a property of the host cluster, such as its platform.
@@ -47,22 +51,44 @@ export function applyPatchAndAdapt(
     ...(host !== undefined && { host }),
   }
   const configWithOldFacts = applyPatch(config, otherChanges)
-  const configWithNewFacts = applyPatch(configWithOldFacts, factsPatch)
-  if (haveSamePresetInput(configWithOldFacts, configWithNewFacts)) return configWithNewFacts
+  const configWithNewFacts = keepLostFacts(
+    configWithOldFacts,
+    applyPatch(configWithOldFacts, factsPatch),
+    factsPatch,
+  )
+  const hasSamePlatform = configWithOldFacts.cluster.platform === configWithNewFacts.cluster.platform
+  if (hasSamePlatform && haveSamePresetInput(configWithOldFacts, configWithNewFacts))
+    return configWithNewFacts
 
   const oldName = configWithOldFacts.release.name
   const newName = configWithNewFacts.release.name
   const adaptToNewPlatform = (values: JsonObject): JsonObject =>
-    adaptSetUpsToPlatform(values, configWithOldFacts.cluster.platform, configWithNewFacts.cluster.platform)
+    adaptSetUpsToPlatform(values, configWithOldFacts, configWithNewFacts)
 
   // An installed release cannot be renamed, so a new name only corrects the name that we had assumed. The
   // preset and the label selectors then stay as they are.
   const isInstalled = Boolean(configWithOldFacts.cluster.previous)
   if (isInstalled && newName !== oldName) return rewriteAllValues(configWithNewFacts, adaptToNewPlatform)
 
-  return rewriteAllValues(patchAndRegeneratePreset(configWithOldFacts, factsPatch), (values) =>
+  const regeneratedConfig = patchAndRegeneratePreset(configWithOldFacts, {
+    ...factsPatch,
+    aside: configWithNewFacts.aside,
+  })
+  return rewriteAllValues(keepUserValues(configWithOldFacts, regeneratedConfig), (values) =>
     adaptToNewPlatform(renameInSelectors(values, oldName, newName) as JsonObject),
   )
+}
+
+/**
+ * Puts back what the user had decided. An edit with which the new preset agrees becomes a decision, or it
+ * would follow the preset from now on. That also covers the edits in an opened file or link.
+ */
+function keepUserValues(before: Config, after: Config): Config {
+  const baseline = getPresetBaseline(after)
+  const agreedPaths = diffValues(getPresetBaseline(before), before.overrides)
+    .filter(({ path, after: value }) => isSameJson(value, getAtPath(baseline, path)))
+    .map(({ path }) => path)
+  return recordDecisions(keepDecidedValues(recordZoneDecisions(before), after), agreedPaths)
 }
 
 /**
@@ -79,15 +105,17 @@ function haveSamePresetInput(oldConfig: Config, newConfig: Config): boolean {
 }
 
 /** Lets each set-up (a feature that takes several settings, such as a node pool) adapt its own values. */
-function adaptSetUpsToPlatform(
-  values: JsonObject,
-  oldPlatform: Platform | null,
-  newPlatform: Platform | null,
-): JsonObject {
-  if (oldPlatform === newPlatform) return values
+function adaptSetUpsToPlatform(values: JsonObject, before: Config, after: Config): JsonObject {
+  const newPlatform = readLastKnownFacts(after).platform
+  // After Forget, older answers have the values of the forgotten platform, and newer ones those of none.
+  const oldPlatforms = new Set([readLastKnownFacts(before).platform])
+  if (after.cluster.platform !== null) oldPlatforms.add(before.cluster.platform)
+  oldPlatforms.delete(newPlatform)
   let adaptedValues = values
-  for (const { adaptToPlatform } of setUps) {
-    if (adaptToPlatform) adaptedValues = adaptToPlatform(adaptedValues, oldPlatform, newPlatform)
+  for (const oldPlatform of oldPlatforms) {
+    for (const { adaptToPlatform } of setUps) {
+      if (adaptToPlatform) adaptedValues = adaptToPlatform(adaptedValues, oldPlatform, newPlatform)
+    }
   }
   return adaptedValues
 }

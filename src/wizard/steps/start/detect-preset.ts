@@ -1,5 +1,6 @@
 import {
   diffValues,
+  emptyStartingPoint,
   isStartingPointHeading,
   readFileHeader,
   unwrapComments,
@@ -26,6 +27,8 @@ import {
  * file, such as one from a link, gets the baseline as its file too, for the sake of the comments in it.
  */
 export function withDetectedPreset(config: Config): Config {
+  // A starting point would change the values of a running release unasked.
+  if (config.cluster.previous) return { ...config, start: emptyStartingPoint }
   const userText = config.text
   const header = readFileHeader(userText)
   // `header.origin` lists the IDs of the starting point and its options.

@@ -17,6 +17,7 @@ import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { withDetectedPreset } from './detect-preset.ts'
 import { platformHeadingSuffixes } from './write.ts'
 import { resolveVersion } from '../../../core/chart/releases/resolve-version.ts'
+import { isNote } from '../../actions/saved-answers.ts'
 
 // Builds the config patches for opening another values file, and for typing or pasting in the editor. A
 // "download" is a values file that the wizard wrote. Its comments tell us the chart version, the platform,
@@ -62,7 +63,9 @@ export function buildEditorChangePatch(
 
   const textPatch = buildTypedTextPatch(config, newText, lastValidText)
   // We cannot be sure that a small paste belongs to the same file, so we forget the passwords to be safe.
-  return change === 'small-paste' ? { ...textPatch, ...forgetPasswordsPatch } : textPatch
+  return change === 'small-paste'
+    ? { ...textPatch, ...forgetPasswordsPatch, aside: config.aside.filter(isNote) }
+    : textPatch
 }
 
 /** This many lines at the top of a download identify the file. */
@@ -104,19 +107,15 @@ function buildPastedFilePatch(config: Config, newText: string, lastValidText: st
   return completeOpenFilePatch(config, { ...textPatch, ...buildVersionAndNamePatch(newText) })
 }
 
-/**
- * Adds the platform, the zones and the starting point to a patch that opens another file. An installed
- * virtual cluster gets no starting point, because that would change its values unasked.
- */
+/** Adds the platform, the zones and the starting point to a patch that opens another file. */
 export function completeOpenFilePatch(config: Config, filePatch: ConfigPatch): ConfigPatch {
   const facts = parseDownloadComments(filePatch.text ?? '')
   const recordedCluster = facts ? { platform: facts.platform, zones: facts.zones } : {}
   const cluster = { ...filePatch.cluster, ...recordedCluster }
   const patch = { ...filePatch, ...forgetPasswordsPatch, cluster, start: emptyStartingPoint }
   const openedConfig = applyPatch(config, patch)
-  const isInstalled = Boolean(openedConfig.cluster.previous)
   const isInvalidYaml = openedConfig.invalidText !== null
-  if (isInstalled || isInvalidYaml) return patch
+  if (isInvalidYaml) return patch
   // `text` is the file as it is. Only an empty file is replaced, by the text of the detected starting point.
   const { start: detectedStartingPoint, text } = withDetectedPreset(openedConfig)
   return { ...patch, start: detectedStartingPoint, text }

@@ -3,7 +3,6 @@ import {
   type FileComment,
   fileComments,
   dumpYamlFragment,
-  hasUsableDefaultClass,
   isObject,
   type JsonObject,
   memoizeRecent,
@@ -11,7 +10,6 @@ import {
   mergeValuesInOrder,
   type Path,
   dropOutdatedHeadingName,
-  chooseStartingPointStorageClass,
   type Store,
   unsetAtPath,
   wrapComment,
@@ -28,6 +26,7 @@ import { allPresets, hostlessPresets, type PresetId, allPresetOptions } from './
 import { presetLayers } from './preset-layers.ts'
 import { withBackingStore } from '../backing-store/with-store.ts'
 import { omitRemovedSettings } from '../../../core/chart/releases/removed-settings.ts'
+import { readLastKnownFacts } from './known-facts.ts'
 
 // Generates the values and the commented values file of a starting point, which is a ready-made configuration
 // such as "Highly available". The values are merged from layers: the preset (the base values of the starting
@@ -124,19 +123,10 @@ export function generateStartingPointValues(
 }
 
 /** Collects the facts of a config that generated values depend on. */
-export function buildStartingPointInput({ release, chart, cluster, host }: Config): PresetInput {
-  // Facts that were read from a virtual cluster do not describe the host cluster.
-  const hostFacts = host?.isVirtual ? null : host
-  const clusterFacts = { cluster, host: hostFacts }
-  return {
-    releaseName: release.name,
-    releaseNamespace: release.namespace,
-    chartMinor: chart,
-    platform: cluster.platform,
-    zoneCount: cluster.zones,
-    storageClass: chooseStartingPointStorageClass(clusterFacts),
-    hasUsableDefaultStorageClass: hasUsableDefaultClass(clusterFacts),
-  }
+export function buildStartingPointInput(config: Config): PresetInput {
+  const { release, chart } = config
+  const { nodeCount: _nodeCount, ...facts } = readLastKnownFacts(config)
+  return { releaseName: release.name, releaseNamespace: release.namespace, chartMinor: chart, ...facts }
 }
 
 function mergeLayers(

@@ -1,0 +1,90 @@
+import { expect, test } from 'vitest'
+import { applyPatch, type Config, defaultConfig } from '../../core/index.ts'
+import { getDottedValue, withDottedValue } from '../form/conditions.ts'
+import { podComponentPaths } from '../form/pod-components.ts'
+import { withDetectedPreset } from '../steps/start/detect-preset.ts'
+import { buildEditorChangePatch } from '../steps/start/open-file.ts'
+import { learn } from './hosts.fixture.ts'
+import { fixesOf, reloaded } from './moves.fixture.ts'
+import { acted, clicked, faultsOf, firstVisit, typed, viewOf } from './wander.fixture.ts'
+
+const eks = clicked(firstVisit(), 'platform: eks')
+const classPath = `${podComponentPaths.etcd}.persistence.volumeClaim.storageClass`
+const readClass = ({ overrides }: Config) => getDottedValue(overrides, classPath)
+
+function editText(config: Config, from: string, to: string): Config {
+  const text = viewOf(config).valuesYaml
+  const patch = buildEditorChangePatch(config, text.replace(from, to), text)
+  return acted(config, { type: 'edit-without-follow-ups', patch })
+}
+
+test.each([
+  { how: 'typed again', name: 'gp3', config: typed(eks, classPath, 'gp3') },
+  {
+    how: 'typed in the editor',
+    name: 'gp3',
+    config: editText(editText(eks, ': gp3', ': gp'), ': gp', ': gp3'),
+  },
+  {
+    how: 'typed before a paste into the editor',
+    name: 'gp3',
+    config: editText(
+      typed(eks, classPath, 'gp3'),
+      'experimental:',
+      'telemetry:\n  enabled: false\nexperimental:',
+    ),
+  },
+  {
+    how: 'typed for another store',
+    name: 'gp3',
+    config: clicked(typed(eks, classPath, 'gp3'), 'preset: large', 'store: deployed-etcd'),
+  },
+  {
+    how: 'from a link',
+    name: 'ebs-sc',
+    config: applyPatch(eks, { overrides: withDottedValue(eks.overrides, classPath, 'ebs-sc') }),
+  },
+])('a class $how stays, although the starting point agrees with it', ({ name, config }) => {
+  const draft = reloaded(learn(config, 'three zones')) ?? defaultConfig
+  expect(readClass(learn(draft, 'two zones'))).toBe(name)
+})
+
+test('a host that contradicts the answers gives findings, whose fixes end them', () => {
+  const chosen = clicked(typed(eks, classPath, 'ebs-sc'), 'zone-failure: on')
+  let config = learn(chosen, 'three zones', 'two zones')
+  expect(config.overrides).toEqual(chosen.overrides)
+  expect(faultsOf(config)).toContain('spread-needs-zones')
+  for (let round = 0; round < 5; round++) {
+    const { fix } = fixesOf(config).find(({ finding }) => finding.severity !== 'info') ?? {}
+    if (fix) config = acted(config, { type: 'fix', patch: fix.patch })
+  }
+  expect([readClass(config), faultsOf(config)]).toEqual(['quick', []])
+})
+
+const withSetUps = clicked(firstVisit(), 'which-nodes: no-spot', 'network-isolation: on', 'etcd-backups: s3')
+
+test.each(['forget', 'node names', 'a new node'] as const)(
+  'less knowledge (%s) changes nothing, also later',
+  (event) => {
+    const known = learn(withSetUps, 'three zones')
+    const [expected, actual] = [known, learn(known, event)].map(
+      (config) => clicked(acted(config, { type: 'name', name: 'larch' }), 'chart: 0.35').overrides,
+    )
+    expect(actual).toEqual(expected)
+  },
+)
+
+test('after Forget, what nobody chose follows the next host or platform', () => {
+  const forgotten = learn(withSetUps, 'three zones', 'forget')
+  for (const host of ['two zones', 'gke'] as const)
+    expect(learn(forgotten, host).overrides).toEqual(learn(withSetUps, host).overrides)
+  expect(readClass(clicked(forgotten, 'platform: aks'))).toBe('managed-csi-premium')
+})
+
+test('facts change no value of a running release', () => {
+  const { chart, overrides } = withSetUps
+  const draft = applyPatch(withSetUps, { cluster: { previous: { chart, values: overrides } } })
+  expect(withDetectedPreset(draft).start.presetId).toBeNull()
+  for (const config of [draft, withDetectedPreset(draft)])
+    expect(learn(config, 'three zones').overrides).toEqual(overrides)
+})

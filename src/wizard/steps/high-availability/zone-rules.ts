@@ -1,0 +1,199 @@
+import {
+  applyPatch,
+  asList,
+  asMap,
+  type Config,
+  getAtPath,
+  getCorednsLabels,
+  isSameJson,
+  type Json,
+  type JsonObject,
+  parseMinorNumber,
+  type Path,
+  requiredZoneCount,
+  setAtPath,
+} from '../../../core/index.ts'
+import { isDecided, recordDecisions } from '../../actions/decisions.ts'
+import { type ActionEnvironment, buildFormState } from '../../actions/question-input.ts'
+import { listSavedAnswers, readNote, withNote } from '../../actions/saved-answers.ts'
+import { podComponentPaths, type PodComponentId } from '../../form/pod-components.ts'
+import type { ConfigWithView, FormState } from '../../form/step.ts'
+import { hasExactlyKeys, spreadRequired } from '../scheduling/spread-answers.ts'
+import { topologyKeys, updateConstraints } from '../scheduling/topology-spread.ts'
+import { listApiAndDnsWorkloads } from '../../../core/cluster/failures/index.ts'
+import { parseValuesOrEmpty } from '../start/starting-point-diff.ts'
+
+// Reads and writes our "zone rules": the topology spread constraints over zones, exactly as a starting point,
+// the zone switch or Scheduling writes them. Any other rule is hand-written.
+
+export const zoneQuestionId = 'zone-failure'
+
+const components: readonly PodComponentId[] = ['controlPlane', 'etcd', 'coredns']
+const appLabels = { controlPlane: 'vcluster', etcd: 'vcluster-etcd', coredns: null }
+
+const getRulesPath = (component: PodComponentId): Path => [
+  ...podComponentPaths[component].split('.'),
+  ...(component === 'coredns' ? [] : ['scheduling']),
+  'topologySpreadConstraints',
+]
+
+const listRules = (values: JsonObject, component: PodComponentId) =>
+  asList(getAtPath(values, getRulesPath(component)))
+
+function isOurRequiredRule(rule: Json, component: PodComponentId): boolean {
+  // Scheduling leaves `minDomains` out while the zones are unknown.
+  const { labelSelector, minDomains = requiredZoneCount, ...fields } = asMap(rule)
+  const ourFields = { maxSkew: 1, topologyKey: topologyKeys.zones, whenUnsatisfiable: 'DoNotSchedule' }
+  if (minDomains !== requiredZoneCount || !isSameJson(fields, ourFields)) return false
+  if (!hasExactlyKeys(labelSelector, ['matchLabels'])) return false
+  const labels = labelSelector['matchLabels']
+  if (component === 'coredns') return hasExactlyKeys(labels, ['k8s-app'])
+  return hasExactlyKeys(labels, ['app', 'release']) && labels['app'] === appLabels[component]
+}
+
+function requiresZones(values: JsonObject, component: PodComponentId): boolean {
+  return listRules(values, component).some((rule) => isOurRequiredRule(rule, component))
+}
+
+export function hasRequiredZoneRules(values: JsonObject): boolean {
+  return components.some((component) => requiresZones(values, component))
+}
+
+/**
+ * With these fields, a zone gets a second pod only when each of the 3 zones has one.
+ *
+ * We keep the default of `nodeTaintsPolicy` and `nodeAffinityPolicy`, so that a zone whose nodes have failed
+ * still counts.
+ *
+ * We do not set `matchLabelKeys`, which would make the scheduler ignore the old pods during a rolling update.
+ * For example, an update of 2 CoreDNS replicas has only 3 pods at a time, so each pod gets its own zone
+ * anyway.
+ */
+const fieldsWhenRequired = { maxSkew: 1, minDomains: requiredZoneCount }
+
+/** Returns the overrides with a required zone rule for these components. */
+export function requireZones(
+  { config, view }: ConfigWithView,
+  chosen: readonly PodComponentId[],
+): JsonObject {
+  return chosen.reduce((values, component) => {
+    const spread = { appLabel: appLabels[component], spreadAcross: 'zones', fieldsWhenRequired } as const
+    const rules = updateConstraints(
+      listRules(view.effectiveValues, component),
+      spreadRequired,
+      spread,
+      config,
+    )
+    return setAtPath(values, getRulesPath(component), rules)
+  }, config.overrides)
+}
+
+/** Makes our required zone rules preferred. */
+export function preferZones(overrides: JsonObject, chosen = components): JsonObject {
+  let values = overrides
+  for (const component of chosen.filter((candidate) => requiresZones(overrides, candidate))) {
+    const rules = listRules(overrides, component)
+    // Kubernetes rejects a second preferred rule for the same key.
+    const isPreferredAlready = rules
+      .map(asMap)
+      .some(
+        (rule) =>
+          rule['topologyKey'] === topologyKeys.zones && rule['whenUnsatisfiable'] === 'ScheduleAnyway',
+      )
+    const newRules = rules.flatMap((rule) => {
+      if (!isOurRequiredRule(rule, component)) return [rule]
+      const { minDomains: _minDomains, ...fields } = asMap(rule)
+      return isPreferredAlready ? [] : [{ ...fields, whenUnsatisfiable: 'ScheduleAnyway' }]
+    })
+    values = setAtPath(values, getRulesPath(component), newRules)
+  }
+  return values
+}
+
+/**
+ * No starting point requires zones for CoreDNS, so that rule shows the answer in a file or link too. A draft
+ * of 1.9.0 has no decisions, but the answers that the user has left.
+ */
+function isZoneRuleDecided(config: Config, component: PodComponentId): boolean {
+  return (
+    isDecided(config, getRulesPath(component)) ||
+    requiresZones(config.overrides, 'coredns') ||
+    [zoneQuestionId, `zones-${component}`].some((id) => listSavedAnswers(config, id).length > 0)
+  )
+}
+
+export function recordZoneDecisions(config: Config): Config {
+  const decided = components.filter((component) => isZoneRuleDecided(config, component))
+  return recordDecisions(config, decided.map(getRulesPath))
+}
+
+/** Undoes the answer about zones, so that another starting point replaces or removes the rules. */
+export function resetZoneRules(overrides: JsonObject, baseline: JsonObject): JsonObject {
+  const [preferred, preferredBaseline] = [preferZones(overrides), preferZones(baseline)]
+  return components.map(getRulesPath).reduce((values, path) => {
+    const rules = getAtPath(baseline, path)
+    const isOtherwiseSame = isSameJson(getAtPath(preferred, path), getAtPath(preferredBaseline, path))
+    return rules !== undefined && isOtherwiseSame ? setAtPath(values, path, rules) : values
+  }, overrides)
+}
+
+/** Says for each component whether the user wants zones required. It lacks those that follow the facts. */
+function readZoneAnswer({ config, view: { topology } }: FormState): JsonObject {
+  const isSetAside = topology.controlPlaneReplicas <= 1 && !hasRequiredZoneRules(config.overrides)
+  if (isSetAside) return readNote(config, 'zone-answer')
+  const entries = components.flatMap((component) => {
+    // A new etcd follows the control plane.
+    const model = component === 'etcd' && !topology.hasEtcdStatefulSet ? 'controlPlane' : component
+    const isRequired = requiresZones(config.overrides, model)
+    const isAnswered = isZoneRuleDecided(config, model) || isRequired !== isRequiredByPreset(config, model)
+    return isAnswered ? [[component, isRequired] as const] : []
+  })
+  return Object.fromEntries(entries)
+}
+
+/**
+ * Carries the answer about zones over to another store, number of replicas or starting point. One replica
+ * cannot use it, so the rules become preferred until there are several again.
+ */
+export function keepZoneAnswer(before: FormState, config: Config, environment: ActionEnvironment): Config {
+  const answer = readZoneAnswer(before)
+  const after = buildFormState(config, environment)
+  if (after.view.topology.controlPlaneReplicas <= 1)
+    return applyPatch(withNote(config, 'zone-answer', answer), { overrides: preferZones(config.overrides) })
+
+  const declined = components.filter((component) => answer[component] === false)
+  const isWanted = (component: PodComponentId) =>
+    answer[component] ?? (isRequiredByPreset(config, component) && !isZoneRuleDecided(config, component))
+  const missing = components.filter(
+    (component) =>
+      isWanted(component) && !requiresZones(config.overrides, component) && runsOnHost(after, component),
+  )
+  const overrides = preferZones(requireZones(after, missing), declined)
+  return applyPatch(withNote(config, 'zone-answer', {}), { overrides })
+}
+
+function isRequiredByPreset({ start }: Config, component: PodComponentId): boolean {
+  return requiresZones(parseValuesOrEmpty(start.text), component)
+}
+
+function runsOnHost({ view: { installation } }: FormState, component: PodComponentId): boolean {
+  return (
+    installation !== null &&
+    listApiAndDnsWorkloads(installation).some((workload) => workload.component === component)
+  )
+}
+
+/** CoreDNS has another label before chart 0.22. Its starting point follows that only while it is unedited. */
+export function relabelDnsRules(values: JsonObject, oldChart: string, newChart: string): JsonObject {
+  if (listRules(values, 'coredns').length === 0) return values
+  const rules = listRules(values, 'coredns').map((rule) =>
+    isSameJson(asMap(rule)['labelSelector'], buildDnsSelector(oldChart))
+      ? { ...asMap(rule), labelSelector: buildDnsSelector(newChart) }
+      : rule,
+  )
+  return setAtPath(values, getRulesPath('coredns'), rules)
+}
+
+const buildDnsSelector = (chart: string) => ({
+  matchLabels: getCorednsLabels(parseMinorNumber(chart) ?? Infinity),
+})

@@ -1,0 +1,71 @@
+import {
+  chooseStartingPointStorageClass,
+  type Config,
+  type ConfigPatch,
+  hasUsableDefaultClass,
+  type Json,
+  type Platform,
+  platformIds,
+} from '../../../core/index.ts'
+import { readNote, withNote } from '../../actions/saved-answers.ts'
+
+// Less knowledge changes no value: neither at once, nor when a rename generates the starting point again. So
+// what the values took from a fact stays in force after Forget, until that fact is known again. Rules never
+// read it.
+
+/** What generated values take from the host cluster. Null stands for a fact that was never known. */
+export interface LastKnownFacts {
+  readonly platform: Platform | null
+  readonly nodeCount: number | null
+  readonly zoneCount: number | null
+  readonly storageClass: string | null
+  readonly hasUsableDefaultStorageClass: boolean
+}
+
+const toCount = (value: Json | undefined): number | null => (typeof value === 'number' ? value : null)
+
+export function readLastKnownFacts(config: Config): LastKnownFacts {
+  const { cluster } = config
+  const lost = readNote(config, 'lost-facts')
+  const platform = cluster.platform ?? platformIds.find((id) => id === lost['platform']) ?? null
+  // Facts that were read from a virtual cluster do not describe the host cluster.
+  const known = { cluster: { ...cluster, platform }, host: config.host?.isVirtual ? null : config.host }
+  const { storageClass, hasUsableDefaultStorageClass } = lost
+  return {
+    platform,
+    nodeCount: config.host?.nodes?.length ?? cluster.nodes ?? toCount(lost['nodeCount']),
+    zoneCount: cluster.zones ?? toCount(lost['zoneCount']),
+    storageClass: typeof storageClass === 'string' ? storageClass : chooseStartingPointStorageClass(known),
+    hasUsableDefaultStorageClass:
+      typeof hasUsableDefaultStorageClass === 'boolean'
+        ? hasUsableDefaultStorageClass
+        : hasUsableDefaultClass(known),
+  }
+}
+
+/**
+ * Notes the facts of `before` that `after` no longer has. Emptying a field by hand is no such loss: it takes
+ * the statement back.
+ */
+export function keepLostFacts(before: Config, after: Config, patch: ConfigPatch): Config {
+  const old = readLastKnownFacts(before)
+  const { cluster, host } = after
+  const isLost = (fact: 'platform' | 'nodes' | 'zones'): boolean =>
+    cluster[fact] === null && (patch.host !== undefined || patch.cluster?.[fact] === undefined)
+  // Nodes that show no platform are those of another host.
+  const platform = isLost('platform') && !host?.nodes ? old.platform : cluster.platform
+  const keepsClasses = platform === old.platform && !host?.storageClasses
+  const hadClasses = Boolean(before.host?.storageClasses) || 'storageClass' in readNote(before, 'lost-facts')
+  const candidates: Partial<LastKnownFacts> = {
+    ...(cluster.platform === null && { platform }),
+    ...(isLost('nodes') && { nodeCount: old.nodeCount }),
+    ...(isLost('zones') && { zoneCount: old.zoneCount }),
+    ...(keepsClasses &&
+      (hadClasses || patch.host === null) && {
+        storageClass: old.storageClass,
+        hasUsableDefaultStorageClass: old.hasUsableDefaultStorageClass,
+      }),
+  }
+  const lost = Object.entries(candidates).filter(([, value]) => value !== null)
+  return withNote(after, 'lost-facts', Object.fromEntries(lost))
+}
