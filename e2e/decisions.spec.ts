@@ -1,0 +1,72 @@
+import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
+import { load } from 'js-yaml'
+import { hostOutputs } from '../src/testing/host-outputs.fixture.ts'
+import { expect, test } from './page.ts'
+
+async function download(page: Page): Promise<string> {
+  const button = page.getByRole('button', { name: /^Download\b/ }).first()
+  const [file] = await Promise.all([page.waitForEvent('download'), button.click()])
+  return readFileSync(await file.path(), 'utf8')
+}
+
+const goTo = (page: Page, step: string) =>
+  page.getByRole('navigation').getByText(step, { exact: true }).first().click()
+
+async function useHostDialog(page: Page, output: string | null): Promise<void> {
+  await goTo(page, 'Host cluster')
+  const dialog = page.getByRole('dialog')
+  if (output !== null) await dialog.getByRole('textbox', { name: 'Paste the output' }).fill(output)
+  await dialog.getByRole('button', { name: output === null ? 'Forget' : 'Check the host cluster' }).click()
+  await expect(dialog.getByRole('button', { name: 'Forget' })).toHaveCount(output === null ? 0 : 1)
+  await dialog.getByRole('button', { name: 'Done' }).click()
+}
+
+test('the answers survive pastes, Forget, a reload and the link in their file', async ({
+  wizard,
+  page,
+  browser,
+}) => {
+  await wizard.open('start')
+  await page.getByRole('radio', { name: /^EKS/ }).click()
+  await goTo(page, 'High availability')
+  await page.getByRole('switch', { name: /failure of a zone/ }).click()
+  await goTo(page, 'Scheduling')
+  await page.getByRole('radio', { name: /No spot nodes/i }).click()
+  await goTo(page, 'Persistence')
+  const storageClass = page.getByRole('combobox', { name: 'Storage class' })
+  await storageClass.clear()
+  await storageClass.pressSequentially('ebs-sc')
+  await storageClass.blur()
+  const file = await download(page)
+  for (const part of ['minDomains: 3', 'SPOT', 'storageClass: ebs-sc']) expect(file).toContain(part)
+
+  await page.reload()
+  for (const output of [hostOutputs['three zones'], hostOutputs['node names'], null]) {
+    await useHostDialog(page, output)
+    expect(load(await download(page))).toEqual(load(file))
+  }
+  await page.reload()
+  // Only the file from Install starts with a link.
+  await goTo(page, 'Install')
+  await page.getByText('Save your values').waitFor()
+  const lastFile = await download(page)
+  expect(load(lastFile)).toEqual(load(file))
+
+  const otherPage = await browser.newPage()
+  await otherPage.goto(/http\S+#\S+/.exec(lastFile)?.[0] ?? '')
+  await otherPage.getByText('3 × 10 Gi, ebs-sc').first().waitFor()
+  await goTo(otherPage, 'Persistence')
+  expect(load(await download(otherPage))).toEqual(load(file))
+  await otherPage.close()
+})
+
+test('the sentence about what a starting point has turned off is in view', async ({ wizard, page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await wizard.open('persistence')
+  await page.getByRole('radio', { name: 'Volume', exact: true }).click()
+  await goTo(page, 'Start')
+  await page.getByText('More starting points').click()
+  await page.getByRole('radio', { name: /^Large/ }).click()
+  await expect(page.getByText(/This answer turned off/)).toBeInViewport({ ratio: 1 })
+})
