@@ -6,7 +6,7 @@ import { withDetectedPreset } from '../steps/start/detect-preset.ts'
 import { buildEditorChangePatch } from '../steps/start/open-file.ts'
 import { learn } from './hosts.fixture.ts'
 import { fixesOf, reloaded } from './moves.fixture.ts'
-import { acted, clicked, faultsOf, firstVisit, typed, viewOf } from './wander.fixture.ts'
+import { acted, clicked, faultsOf, filled, firstVisit, typed, viewOf } from './wander.fixture.ts'
 
 const eks = clicked(firstVisit(), 'platform: eks')
 const classPath = `${podComponentPaths.etcd}.persistence.volumeClaim.storageClass`
@@ -87,4 +87,18 @@ test('facts change no value of a running release', () => {
   expect(withDetectedPreset(draft).start.presetId).toBeNull()
   for (const config of [draft, withDetectedPreset(draft)])
     expect(learn(config, 'three zones').overrides).toEqual(overrides)
+})
+
+test('a pasted platform replaces our label of a pool, but not a typed one', () => {
+  const pool = filled(clicked(firstVisit(), 'which-nodes: pool'), 'Node pool', 'infra')
+  const selectors = [pool, filled(pool, 'Label of the pool', 'karpenter.sh/nodepool')].map((config) =>
+    getDottedValue(
+      learn(config, 'gke').overrides,
+      `${podComponentPaths.controlPlane}.scheduling.nodeSelector`,
+    ),
+  )
+  expect(selectors).toEqual([
+    { 'cloud.google.com/gke-nodepool': 'infra' },
+    { 'karpenter.sh/nodepool': 'infra' },
+  ])
 })

@@ -47,6 +47,7 @@ import {
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
 import { mergeWarningsByCause } from '../../core/checks/engine/same-cause.ts'
 import { hostEvents, learn } from './hosts.fixture.ts'
+import { isNote } from './saved-answers.ts'
 
 const numRuns = isExhaustive ? 100 : 3
 vi.setConfig({ testTimeout: 60_000 + numRuns * 2000 })
@@ -151,7 +152,7 @@ function dataVolumeOf(config: Config): readonly (Json | undefined)[] | null {
 
 function followsStore(visited: Config, clicks: readonly Move[]): Trial {
   // An earlier visit of a store would bring its own settings back.
-  const config = { ...visited, aside: [] }
+  const config = { ...visited, aside: visited.aside.filter(isNote) }
   const [store, before] = [controlNamed(config, 'store'), topologyAt(config)]
   if (!store || !isValid(config) || before.enabledStores.length > 1 || before.store !== before.declaredStore)
     return null
@@ -207,7 +208,11 @@ function clickIfOffered(
 
 function inEitherOrder(visited: Config, clicks: readonly Move[]): Trial {
   // Until the visitor chooses a starting point, the platform does.
-  const config = { ...visited, aside: [], start: { ...visited.start, isGiven: undefined } }
+  const config = {
+    ...visited,
+    aside: visited.aside.filter(isNote),
+    start: { ...visited.start, isGiven: undefined },
+  }
   const [item, other] = clicks.map((step) => clickOf(config, step))
   if (!item || !other || !areIndependent(item[0].name, other[0].name)) return null
   const first = [item, other].reduce(clickIfOffered, config)
@@ -252,6 +257,8 @@ test('a choice causes no fault, or one with a fix', () =>
 /** Faults that an error hides, so that its fix only reveals them. */
 const hiddenBy: Record<string, readonly string[]> = {
   'resources-request-over-limit': ['resources-suspicious', 'kubernetes-no-pod'],
+  // The Kubernetes version of k8s in these old charts may not suit the host.
+  'distro-k0s': ['k8s-skew-ready-false'],
   'spread-values': ['coredns-antiaffinity-missing'],
   'etcd-ordered-ready': ['etcd-affinity-drops-default'],
   'datavolume-replicas': ['datavolume-rollout', 'cp-antiaffinity-missing'],

@@ -145,3 +145,9 @@ export const hasEtcdPods: ConfigCondition = (config, view) =>
 /** Holds if k3s and k0s are off. The chart then uses k8s, even if that is off too. */
 export const isK8sDistroSelected: ConfigCondition = (_, { effectiveValues }) =>
   readDistroId(effectiveValues) === 'k8s'
+
+/** Holds if CoreDNS runs in its own pods. */
+export const hasDnsPods: ConfigCondition = allOf(
+  whenSettingIsTrue('controlPlane.coredns.enabled'),
+  not(whenSettingIsTrue('controlPlane.coredns.embedded')),
+)

@@ -69,5 +69,10 @@ export interface SetUp extends OwnedValues, InstallContributions {
    * Adapts the set-up's values when the host platform changes, such as from EKS to GKE. It is also called for
    * the values that are saved for earlier answers.
    */
-  readonly adaptToPlatform?: (values: JsonObject, from: Platform | null, to: Platform | null) => JsonObject
+  readonly adaptToPlatform?: (
+    values: JsonObject,
+    from: Platform | null,
+    to: Platform | null,
+    isReadFromHost?: boolean,
+  ) => JsonObject
 }

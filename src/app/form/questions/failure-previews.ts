@@ -1,14 +1,13 @@
 import type { DerivedView, Config } from '../../../core/index.ts'
 import { buildFormState } from '../../../wizard/actions/question-input.ts'
 import { countComponentReplicas } from '../../../wizard/form/pod-components.ts'
-import { hasEtcdPods } from '../../../wizard/form/conditions.ts'
+import { hasDnsPods, hasEtcdPods } from '../../../wizard/form/conditions.ts'
 import { readStoreId } from '../../../wizard/steps/backing-store/stores.ts'
 import {
   readCurrentFailuresAnswer,
   toleratedFailuresAnswers,
   isFailureToleranceMissed,
 } from '../../../wizard/steps/high-availability/failures.ts'
-import { hasDnsPods } from '../../../wizard/steps/high-availability/step.ts'
 import { pageActionEnvironment, computeConfigAfterAnswer } from '../../base/state/dispatch.ts'
 import { createSharedSelector, deriveConfigView, type WizardState } from '../../base/state/store.ts'
 import type { ConfigWithView } from '../../../wizard/form/step.ts'

@@ -28,7 +28,7 @@ export function isValidSnapshotTimeZone(timeZone: string): boolean {
   return timeZone.includes('#') || isKnownTimeZone(timeZone)
 }
 
-/** Go opens a file of that name, so the case matters: `Europe/Berlin` is valid, but `europe/berlin` is not. */
+/** Go opens a file of that name, so the case matters: `Europe/Berlin` is valid, `europe/berlin` is not. */
 export function isKnownTimeZone(timeZone: string): boolean {
   if (timeZone === '' || timeZone === 'Local') return true
   if (threeCapitalsPattern.test(timeZone)) return ianaAbbreviations.includes(timeZone)

@@ -6,11 +6,10 @@ import {
   countComponentReplicas,
   getReplicasPath,
 } from '../../form/pod-components.ts'
-import { buildSetOrUnsetEdit, hasEtcdPods, getDottedValue } from '../../form/conditions.ts'
+import { hasDnsPods, buildSetOrUnsetEdit, hasEtcdPods, getDottedValue } from '../../form/conditions.ts'
 import type { FormState } from '../../form/step.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import { withoutPresetSpreadRules, withPresetValues } from './component-preset.ts'
-import { hasDnsPods } from './step.ts'
 
 // Scales the control plane, etcd and CoreDNS so that a given number of nodes may fail. A component with
 // several replicas also gets the settings of "the preset", which here is always "Highly available".

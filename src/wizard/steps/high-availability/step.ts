@@ -1,7 +1,7 @@
 import { computeFootprint, computeQuorum } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { countComponentReplicas } from '../../form/pod-components.ts'
-import { allOf, always, hasEtcdPods, whenSettingIsTrue, not, getDottedValue } from '../../form/conditions.ts'
+import { always, hasDnsPods, hasEtcdPods, whenSettingIsTrue, getDottedValue } from '../../form/conditions.ts'
 import type {
   FormTableRow,
   ConfigCondition,
@@ -27,12 +27,6 @@ const statefulSetPath = 'controlPlane.statefulSet'
 const etcdStatefulSetPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 const corednsPath = 'controlPlane.coredns'
 const chartBudgetPath = 'controlPlane.advanced.podDisruptionBudget'
-
-/** Holds if CoreDNS runs in its own pods. */
-export const hasDnsPods: ConfigCondition = allOf(
-  whenSettingIsTrue(`${corednsPath}.enabled`),
-  not(whenSettingIsTrue(`${corednsPath}.embedded`)),
-)
 
 /** Defines a row with a whole number and buttons to change it. The default format, `natural`, allows 0. */
 function defineCounterRow(field: FieldEntry, note?: FormRow['note']): FormRow {

@@ -11,6 +11,7 @@ import {
   parseMinorNumber,
   type Path,
   requiredZoneCount,
+  resolveDeploymentMode,
   setAtPath,
 } from '../../../core/index.ts'
 import { isDecided, recordDecisions } from '../../actions/decisions.ts'
@@ -20,8 +21,9 @@ import { podComponentPaths, type PodComponentId } from '../../form/pod-component
 import type { ConfigWithView, FormState } from '../../form/step.ts'
 import { hasExactlyKeys, spreadRequired } from '../scheduling/spread-answers.ts'
 import { topologyKeys, updateConstraints } from '../scheduling/topology-spread.ts'
-import { listApiAndDnsWorkloads } from '../../../core/cluster/failures/index.ts'
 import { parseValuesOrEmpty } from '../start/starting-point-diff.ts'
+import { syncsWorkloadsToHost } from '../../form/field.ts'
+import { hasDnsPods } from '../../form/conditions.ts'
 
 // Reads and writes our "zone rules": the topology spread constraints over zones, exactly as a starting point,
 // the zone switch or Scheduling writes them. Any other rule is hand-written.
@@ -51,8 +53,11 @@ function isOurRequiredRule(rule: Json, component: PodComponentId): boolean {
   return hasExactlyKeys(labels, ['app', 'release']) && labels['app'] === appLabels[component]
 }
 
+/** Without `minDomains`, a rule accepts a host with one zone, so it is no answer to the zone switch. */
 function requiresZones(values: JsonObject, component: PodComponentId): boolean {
-  return listRules(values, component).some((rule) => isOurRequiredRule(rule, component))
+  return listRules(values, component).some(
+    (rule) => isOurRequiredRule(rule, component) && 'minDomains' in asMap(rule),
+  )
 }
 
 export function hasRequiredZoneRules(values: JsonObject): boolean {
@@ -91,8 +96,9 @@ export function requireZones(
 /** Makes our required zone rules preferred. */
 export function preferZones(overrides: JsonObject, chosen = components): JsonObject {
   let values = overrides
-  for (const component of chosen.filter((candidate) => requiresZones(overrides, candidate))) {
+  for (const component of chosen) {
     const rules = listRules(overrides, component)
+    if (!rules.some((rule) => isOurRequiredRule(rule, component))) continue
     // Kubernetes rejects a second preferred rule for the same key.
     const isPreferredAlready = rules
       .map(asMap)
@@ -161,7 +167,9 @@ export function keepZoneAnswer(before: FormState, config: Config, environment: A
   if (after.view.topology.controlPlaneReplicas <= 1)
     return applyPatch(withNote(config, 'zone-answer', answer), { overrides: preferZones(config.overrides) })
 
-  const declined = components.filter((component) => answer[component] === false)
+  const declined = components.filter(
+    (component) => answer[component] === false && requiresZones(config.overrides, component),
+  )
   const isWanted = (component: PodComponentId) =>
     answer[component] ?? (isRequiredByPreset(config, component) && !isZoneRuleDecided(config, component))
   const missing = components.filter(
@@ -176,11 +184,10 @@ function isRequiredByPreset({ start }: Config, component: PodComponentId): boole
   return requiresZones(parseValuesOrEmpty(start.text), component)
 }
 
-function runsOnHost({ view: { installation } }: FormState, component: PodComponentId): boolean {
-  return (
-    installation !== null &&
-    listApiAndDnsWorkloads(installation).some((workload) => workload.component === component)
-  )
+/** Reads only the values, because nothing is rendered while they are invalid or the templates are loading. */
+function runsOnHost({ config, view }: FormState, component: PodComponentId): boolean {
+  if (component === 'coredns') return hasDnsPods(config, view) && syncsWorkloadsToHost(config, view)
+  return component === 'etcd' ? view.topology.hasEtcdStatefulSet : resolveDeploymentMode(config) === null
 }
 
 /** CoreDNS has another label before chart 0.22. Its starting point follows that only while it is unedited. */

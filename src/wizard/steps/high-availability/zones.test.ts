@@ -141,3 +141,6 @@ test('the step list continues only a tolerance with "or a zone", not an outage',
   expect(describe(on)).toContain('Tolerates one failed node, or a zone')
   expect(describe(applyPatch(on, { cluster: { nodes: 1 } }))).not.toContain('or a zone')
 })
+
+test('Large keeps the rules although Helm rejects the values', () =>
+  expect(describeSwitch(typed(clicked(typed(on, 'typo', 1), 'preset: large'), 'typo', undefined))).toBe('on'))

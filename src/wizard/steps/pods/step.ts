@@ -1,4 +1,4 @@
-import { hasEtcdPods, whenSettingIsTrue, isK8sDistroSelected } from '../../form/conditions.ts'
+import { hasDnsPods, hasEtcdPods, whenSettingIsTrue, isK8sDistroSelected } from '../../form/conditions.ts'
 import { suggestHostClasses } from '../../form/host-classes.ts'
 import {
   vclusterImageFields,
@@ -8,7 +8,6 @@ import {
 import type { FormTableCell, FormTableRow, FormTable, FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { kubernetesComponentImageSections } from '../distro/kubernetes-components.ts'
-import { hasDnsPods } from '../high-availability/step.ts'
 
 // The form of the step "Pods and images": images, security contexts, labels, DNS, extra containers and
 // probes. Most of it is in collapsible sections.

@@ -37,6 +37,7 @@ import { whichNodesQuestion } from './which-nodes.ts'
 interface PlatformChange {
   readonly oldPlatform: Platform | null
   readonly newPlatform: Platform | null
+  readonly isReadFromHost: boolean
 }
 
 export const nodeSelectionSetUp: SetUp = {
@@ -46,8 +47,8 @@ export const nodeSelectionSetUp: SetUp = {
     const oldValues = before.config.overrides
     return updateBackupAffinity(updateEtcdAffinity(values, oldValues, after.config.release.name), oldValues)
   },
-  adaptToPlatform: (values, oldPlatform, newPlatform) =>
-    translateNodeLabels(values, { oldPlatform, newPlatform }),
+  adaptToPlatform: (values, oldPlatform, newPlatform, isReadFromHost = false) =>
+    translateNodeLabels(values, { oldPlatform, newPlatform, isReadFromHost }),
 }
 
 /**
@@ -157,13 +158,13 @@ function translateNodeLabels(oldValues: JsonObject, change: PlatformChange): Jso
 /**
  * Replaces the label that selects the node pool with the usual label of the new platform. It replaces only:
  * - the usual label of the old platform
- * - any other well-known pool label that does not work on the new platform
+ * - any other well-known pool label that does not work on the new platform, if the user chose that platform
  *
  * So a custom label is kept.
  */
 function translatePoolLabel(
   selector: Json | undefined,
-  { oldPlatform, newPlatform }: PlatformChange,
+  { oldPlatform, newPlatform, isReadFromHost }: PlatformChange,
 ): Json | undefined {
   const pool = findNodePool(selector)
   if (!pool) return selector
@@ -173,7 +174,7 @@ function translatePoolLabel(
     (provisioner) => provisioner.poolLabel,
   )
   const isUnsupportedPoolLabel = poolLabels.includes(labelKey) && !newPlatformLabels.includes(labelKey)
-  const shouldReplace = isUsualLabelOfOldPlatform || isUnsupportedPoolLabel
+  const shouldReplace = isUsualLabelOfOldPlatform || (isUnsupportedPoolLabel && !isReadFromHost)
   return shouldReplace ? withNodePool(selector, { labelKey: getPoolLabel(newPlatform), name }) : selector
 }
 

@@ -9,9 +9,8 @@ import {
   type Platform,
 } from '../../../core/index.ts'
 import { podComponentPaths } from '../../form/pod-components.ts'
-import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
+import { hasDnsPods, hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { ConfigWithView } from '../../form/step.ts'
-import { hasDnsPods } from '../high-availability/step.ts'
 import { withEtcdAntiAffinity } from './anti-affinity.ts'
 import { findNodePool, type NodePool, poolTaintLens, withNodePool } from './node-pool.ts'
 import {

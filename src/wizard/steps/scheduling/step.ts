@@ -1,7 +1,7 @@
 import { isObject, type Json } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { nodesRow } from './which-nodes.ts'
-import { always, hasEtcdPods, getDottedValue } from '../../form/conditions.ts'
+import { hasDnsPods, always, hasEtcdPods, getDottedValue } from '../../form/conditions.ts'
 import { suggestHostClasses } from '../../form/host-classes.ts'
 import { nodeSpreadQuestions, type PodComponentId } from '../../form/pod-components.ts'
 import type {
@@ -14,7 +14,6 @@ import type {
   Summariser,
 } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
-import { hasDnsPods } from '../high-availability/step.ts'
 import { readComponentNodesAnswer } from './nodes-answer.ts'
 import { spreadPreferred, spreadRequired } from './spread-answers.ts'
 import { defineSpreadQuestion } from './topology-spread.ts'

@@ -114,7 +114,8 @@ function adaptSetUpsToPlatform(values: JsonObject, before: Config, after: Config
   let adaptedValues = values
   for (const oldPlatform of oldPlatforms) {
     for (const { adaptToPlatform } of setUps) {
-      if (adaptToPlatform) adaptedValues = adaptToPlatform(adaptedValues, oldPlatform, newPlatform)
+      if (adaptToPlatform)
+        adaptedValues = adaptToPlatform(adaptedValues, oldPlatform, newPlatform, before.host !== after.host)
     }
   }
   return adaptedValues

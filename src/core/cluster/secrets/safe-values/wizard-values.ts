@@ -3,7 +3,7 @@ import { explainInvalidCron, readCronTimeZone } from '../../../text/formats/cron
 import { isKnownTimeZone } from '../../../text/formats/go-time-zones.ts'
 import { asMap, type Json, type Path } from '../../../text/json.ts'
 import { isSameJson } from '../../../text/values/tree.ts'
-import { apiServerMountedFiles, metadataAuditPolicy } from '../../../chart/generators/api-server-files.ts'
+import { apiServerMountedFiles, metadataAuditPolicy } from '../../../chart/facts/api-server-files.ts'
 
 // Answers and fixes write some values into settings that otherwise hold free text. Each is safe only as its
 // exact value or in a strict form, and only at its own place.
