@@ -79,7 +79,7 @@ test.each<[string, JsonObject, string, string]>([
     'a node label',
     pod('scheduling.nodeSelector', { pool: 'tenants', 'kubernetes.io/os': 'linux' }),
     'node/pool=tenants',
-    'get nodes --selector=pool=tenants',
+    'get nodes --label-columns=pool',
   ],
   [
     'node affinity',
@@ -88,13 +88,13 @@ test.each<[string, JsonObject, string, string]>([
       { key: 'spot', operator: 'DoesNotExist' },
     ]),
     'node/pool in (a,b),!spot',
-    "get nodes --selector='pool in (a,b),!spot'",
+    'get nodes --label-columns=pool --show-labels',
   ],
   [
     'one of two affinity terms',
     terms([{ key: 'ssd', operator: 'Exists' }], [{ key: 'cores', operator: 'Gt', values: ['8'] }]),
     'node/ssd|cores>8',
-    'get nodes --label-columns=ssd,cores',
+    'get nodes --label-columns=cores --show-labels',
   ],
   ['a topology key', spread('rack', 'DoNotSchedule'), 'node/rack', 'get nodes --label-columns=rack'],
   [
@@ -107,7 +107,7 @@ test.each<[string, JsonObject, string, string]>([
     'the nodes of tenants',
     at('sync.fromHost.nodes', { enabled: true, selector: { labels: { pool: 'a' } } }),
     'node/pool=a',
-    'get nodes --selector=pool=a',
+    'get nodes --label-columns=pool',
   ],
   [
     'a ServiceMonitor',

@@ -12,6 +12,7 @@ import {
   type RunbookContext,
 } from './runbook-context.ts'
 import { type RunbookBlock, buildHostCheckBlocks, type RunbookSection, runbookBlock } from './write.ts'
+import { buildLabelOptions } from '../../core/cluster/needs/nodes.ts'
 
 // The runbook's section "Before you start": the checks of tools, permissions, storage and nodes that come
 // before the installation.
@@ -137,17 +138,20 @@ function buildSharedNodeCheck(workloads: readonly NamedWorkload[]): RunbookBlock
   )
 }
 
-/** Builds a command that lists the nodes that a workload selects, with the labels that spread its pods. */
+/** Builds a command that lists all nodes, with the labels that select and spread a workload's pods. */
 function buildListNodesCommand(workload: NamedWorkload): PrintedCommand {
   const labelKeys = new Set([
     ...listTopologyKeys(workload),
     'kubernetes.io/hostname',
     'topology.kubernetes.io/zone',
   ])
-  const labelColumns = [...labelKeys].filter((key) => key !== '')
-  const selector = formatKubectlSelector(read.object(workload.podSpec, ['nodeSelector']))
-  const options: readonly ShellOption[] = selector === '' ? [] : [['--selector', selector]]
-  return buildShellCommand('kubectl get', 'nodes', ['--label-columns', labelColumns.join(',')], ...options)
+  const spreadLabels = [...labelKeys].filter((key) => key !== '').map((key) => ({ key }))
+  const selector = read.object(workload.podSpec, ['nodeSelector'])
+  const selectedLabels = Object.keys(selector).map((key) => ({
+    key,
+    values: [read.scalarAsString(selector, [key])],
+  }))
+  return buildShellCommand('kubectl get', 'nodes', ...buildLabelOptions([...spreadLabels, ...selectedLabels]))
 }
 
 function describeNodeNeeds(workload: NamedWorkload): string {
@@ -155,9 +159,11 @@ function describeNodeNeeds(workload: NamedWorkload): string {
   const needsNodePerReplica = readPlacementRules(workload).some(
     ({ kind, domainKind, isRequired }) => kind === 'apart' && domainKind === 'node' && isRequired,
   )
-  return needsNodePerReplica
+  const selector = formatKubectlSelector(read.object(workload.podSpec, ['nodeSelector']))
+  const need = needsNodePerReplica
     ? t`at least ${workload.replicas} for ${workload.kindAndName}, plus one to drain nodes without downtime`
     : t`one with enough capacity for ${workload.kindAndName}`
+  return selector === '' ? need : t`${need} (only nodes with ${selector} count)`
 }
 
 /** Returns the number of zones without which some replicas stay Pending. */

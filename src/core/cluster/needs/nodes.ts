@@ -63,15 +63,35 @@ export function buildMatchingNodeCheck(alternatives: readonly LabelAlternative[]
   const selectors = alternatives.map(formatLabelSelector)
   const id = `node/${selectors.join('|')}`
   const requiredObject = { ...nodeOfAnyName, labels: alternatives }
-  if (selectors.length === 1) {
-    const [selector = ''] = selectors
-    const command = formatCommandText('kubectl get', 'nodes', ['--selector', selector])
-    return { id, requiredObject, title: t`A node has the labels ${selector}`, command }
-  }
-  // `--selector` has no "or", so the command shows the labels of all nodes.
-  const labelKeys = new Set(alternatives.flat().map(({ key }) => key))
-  const command = formatCommandText('kubectl get', 'nodes', ['--label-columns', [...labelKeys].join(',')])
-  return { id, requiredObject, title: t`A node matches one of these: ${selectors.join('; ')}`, command }
+  const command = formatCommandText('kubectl get', 'nodes', ...buildLabelOptions(alternatives.flat()))
+  const [selector = ''] = selectors
+  const title =
+    selectors.length === 1
+      ? t`A node has the labels ${selector}`
+      : t`A node matches one of these: ${selectors.join('; ')}`
+  return { id, requiredObject, title, command }
+}
+
+/** kubectl titles a column with the end of the label's key. The host facts give these titles a meaning. */
+const reservedTitlePattern =
+  /(?:^|\/)(?:kind|namespace|name|status|roles|version|os-image|zone|arch|nodepool)$/i
+const labelsOfReservedTitles = new Set([zoneLabel, 'kubernetes.io/arch', 'karpenter.sh/nodepool'])
+
+/**
+ * Builds the options of `kubectl get nodes` that show some labels. `--selector` would not do, because a
+ * pasted list says which nodes exist. A label without `values` is only to be shown.
+ */
+export function buildLabelOptions(
+  labels: readonly { readonly key: string; readonly values?: readonly string[] }[],
+): readonly ShellOption[] {
+  const columnLabels = labels.filter(({ key, values }) => {
+    // In a column, a label with an empty value looks like a missing one.
+    const mayBeEmpty = values?.every((value) => value === '')
+    return labelsOfReservedTitles.has(key) || (!mayBeEmpty && !reservedTitlePattern.test(key))
+  })
+  const keys = [...new Set(columnLabels.map(({ key }) => key))]
+  const options: ShellOption[] = keys.length > 0 ? [['--label-columns', keys.join(',')]] : []
+  return columnLabels.length < labels.length ? [...options, ['--show-labels']] : options
 }
 
 function listWorkloadNodeChecks(workload: Workload, platform: Platform | null): readonly HostCheck[] {
@@ -189,15 +209,14 @@ function buildTopologyLabelCheck(key: string): HostCheck {
       isForAll: true,
     },
     title: t`The nodes have the label ${key}`,
-    command: formatCommandText('kubectl get', 'nodes', ['--label-columns', key]),
+    command: formatCommandText('kubectl get', 'nodes', ...buildLabelOptions([{ key }])),
   }
 }
 
 function buildZoneCountCheck(requirements: readonly LabelRequirement[], zoneCount: number): HostCheck {
   const selector = formatLabelSelector(requirements)
   const hasSelector = selector !== ''
-  const options: ShellOption[] = [['--label-columns', zoneLabel]]
-  if (hasSelector) options.push(['--selector', selector])
+  const options = buildLabelOptions([{ key: zoneLabel }, ...requirements])
   return {
     id: `zones/${selector}/${zoneCount}`,
     requiredObject: {
@@ -211,6 +230,8 @@ function buildZoneCountCheck(requirements: readonly LabelRequirement[], zoneCoun
       ? t`The nodes with ${selector} are in ${zoneCount} zones`
       : t`The nodes are in ${zoneCount} zones`,
     command: formatCommandText('kubectl get', 'nodes', ...options),
-    expectedOutput: t`You should see ${zoneCount} different names under ZONE.`,
+    expectedOutput: hasSelector
+      ? t`The nodes with these labels should have ${zoneCount} different names under ZONE.`
+      : t`You should see ${zoneCount} different names under ZONE.`,
   }
 }

@@ -43,7 +43,8 @@ test.each(endsOf(chartMinorsNewestFirst))('the defaults of chart %s need only no
 test.each<[JsonObject, string]>([
   [ingresses, 'kubectl get ingressclasses'],
   [selected, 'kubectl get ingressclasses --selector=a=b'],
-  [{ 'sync.fromHost.nodes.selector.labels': { pool: 'a' } }, 'kubectl get nodes --selector=pool=a'],
+  [{ 'sync.fromHost.nodes.selector.labels': { pool: 'a' } }, 'kubectl get nodes --label-columns=pool'],
+  [{ 'sync.fromHost.nodes.selector.labels': { 'example.com/zone': 'a' } }, 'kubectl get nodes --show-labels'],
   [service, 'kubectl get service/db --namespace=shared'],
   [mapped('secrets', 'shared/tls'), 'kubectl get secret/tls --namespace=shared'],
   [mapped('secrets', '/tls'), 'kubectl get namespace/tenants'],
