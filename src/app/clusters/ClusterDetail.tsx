@@ -101,7 +101,7 @@ function listRemarks({
   }))
   const effectRemarks = (nextUpgrade?.plan.effects ?? []).map((effect): Remark => ({
     icon: chooseEffectIcon(effect),
-    text: summariseEffect(effect.name),
+    text: effect.summary ?? summariseEffect(effect.name),
   }))
   const laterUpgradeRemarks = laterUpgradeNotes.map((text): Remark => ({ icon: 'warning', text }))
   const uncheckedFieldRemarks = installerReport.uncheckedFields.map((field): Remark => ({

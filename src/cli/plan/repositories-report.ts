@@ -180,7 +180,7 @@ function describeOtherWarnings({
   ].join('\n')
   const summaries = effects
     .filter(({ severity }) => severity !== 'info')
-    .map(({ name }) => summariseEffect(name))
+    .map(({ name, summary }) => summary ?? summariseEffect(name))
   return [...new Set(summaries)].filter((summary) => !printedText.includes(summary))
 }
 

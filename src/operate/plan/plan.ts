@@ -13,6 +13,7 @@ import {
   buildHarmfulFilesStep,
   buildRejectedOldValuesStep,
   buildRejectedValuesStep,
+  buildCountPodsSteps,
   buildHostLimitsStep,
   buildUncheckedLimitsSteps,
 } from './steps/blocking-steps.ts'
@@ -265,6 +266,7 @@ function completePlanWithUpgrades(
   const neededCorrectionSteps = isMainUpgradeEmpty ? [] : correctionSteps
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
   const allSteps = [
+    ...buildCountPodsSteps(input, upgrades),
     ...buildUncheckedUpgradeSteps(input),
     ...buildUncheckedLimitsSteps(input.newRelease),
     // The files to create are derived from the user's own file, so they are saved before that file changes.

@@ -25,10 +25,19 @@ const restartEffectIds: ReadonlySet<EffectId> = new Set([
   'etcd-perhaps-rolling',
   'dns-restarts',
   'new-pods-only',
+  'quota-may-block-restart',
   'no-restart',
 ])
 
-const keptStepIds = new Set(['check', 'check-host', 'check-limits', 'mirror', 'licence', 'warnings'])
+const keptStepIds = new Set([
+  'check',
+  'check-host',
+  'check-limits',
+  'count-pods',
+  'mirror',
+  'licence',
+  'warnings',
+])
 
 const replacedStepIds = new Set([
   'choose-the-time', // The headline names the outage.

@@ -242,6 +242,10 @@ const kindsByGroup = {
       () =>
         t`The new control-plane pod does not fit into the quota beside the old one, so it is never created, although Helm reports success. Raise this quota.`,
     ),
+    'quota-may-block-restart': warning(
+      () =>
+        t`If the workloads already use up the quota, the control plane gets no new pod, although Helm reports success. Their use is not checked.`,
+    ),
     'data-left-on-node': warning(
       () =>
         t`The data is in a hostPath. If the new pod starts on another node, the store is empty and all workloads are deleted.`,

@@ -20,6 +20,8 @@ export interface ChangeEffect {
   readonly fallbackSectionPath?: Path
   /** Missing if the effect concerns the control plane. */
   readonly affectedComponent?: 'etcd'
+  /** Replaces the summary of the kind, if that promises too much for this change. */
+  readonly summary?: string
   /** Says what the summary of the kind cannot: the names and amounts. */
   readonly detail?: string
   /** Only the team's rules forbid the value, so deploying it would work. */
@@ -69,8 +71,8 @@ export const getEffectGroup = (name: EffectId): EffectGroup => effectKinds[name]
 /** Returns one short sentence that says what happens. */
 export const summariseEffect = (name: EffectId): string => effectKinds[name].summary()
 
-export const explainEffect = ({ name, detail }: ChangeEffect): string =>
-  detail === undefined ? summariseEffect(name) : `${summariseEffect(name)} ${detail}`
+export const explainEffect = ({ name, detail, summary = summariseEffect(name) }: ChangeEffect): string =>
+  detail === undefined ? summary : `${summary} ${detail}`
 
 /** These effects compare a release with the facts of today, so they say nothing about a later change. */
 export const isRejectedByHost = ({ name }: ChangeEffect): boolean =>

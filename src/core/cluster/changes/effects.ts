@@ -20,6 +20,7 @@ import { listDistroChangeEffects } from './effects/distro-effects.ts'
 import { listUncheckedUpgradeEffects } from './unchecked-versions.ts'
 import { isBeyondOurEngine } from '../../text/go/helm-error.ts'
 import { addHostLimitEffects } from './effects/host-limits.ts'
+import { addNewQuotaEffects } from './effects/new-quota.ts'
 
 // Lists what happens to a running virtual cluster when its release (`from`) is replaced by one with other
 // values or another chart (`to`): restarts, rejected changes and data loss.
@@ -71,7 +72,7 @@ export function listChangeEffects(
     : effectsOnHostCluster
   const restartEffects = isHostless
     ? []
-    : addHostLimitEffects(from, to, listRestartEffects(from, to, effects))
+    : addNewQuotaEffects(from, to, addHostLimitEffects(from, to, listRestartEffects(from, to, effects)))
   return sortEffectsWorstFirst([
     ...effects,
     ...listInvalidValueEffects(invalidPaths, effects),

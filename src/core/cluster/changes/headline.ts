@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import {
   type ChangeEffect,
+  explainEffect,
   getEffectGroup,
   summariseEffect,
   type WorstEffectTexts,
@@ -92,6 +93,10 @@ const seriousConsequenceTitles: readonly EffectTitle[] = [
   {
     effectIds: ['classes-deleted'],
     title: () => t`Classes that exist only in the virtual cluster are deleted`,
+  },
+  {
+    effectIds: ['quota-may-block-restart'],
+    title: () => t`The quota may keep the control plane from returning`,
   },
 ]
 
@@ -206,7 +211,7 @@ export function formatEffectGroupNote(group: EffectGroup, effects: readonly Chan
   const wholeChangeEffect = effects.find(
     (effect) => concernsWholeChange(effect) && getEffectGroup(effect.name) === group,
   )
-  if (wholeChangeEffect) return summariseEffect(wholeChangeEffect.name)
+  if (wholeChangeEffect) return explainEffect(wholeChangeEffect)
   if (group === damageGroup && effects.some(isRejectedByHost))
     return hasEffect(effects, 'api-down') ? summariseEffect('api-down') : ''
   if (group === damageGroup) return t`This change is not rejected, but it causes damage.`

@@ -5,14 +5,7 @@ import { applyMove } from '../../chart/catalog/moves.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
 import { doPathsOverlap, diffValues, isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { type LostProtection, listLostProtections } from './effects/lost-protections.ts'
-import {
-  type ChangeEffect,
-  getEffectGroup,
-  summariseEffect,
-  getEffectRank,
-  isRenderFailure,
-  explainEffect,
-} from './effect.ts'
+import { type ChangeEffect, getEffectGroup, getEffectRank, isRenderFailure, explainEffect } from './effect.ts'
 import { type EffectId, type EffectGroup, effectGroups } from './effect-kinds.ts'
 import {
   needsValueCorrection,
@@ -270,8 +263,9 @@ export function describeRestartAfterOrphaning(allEffects: readonly ChangeEffect[
   if (hasEffect(allEffects, 'rolling')) {
     return t`The upgrade replaces the control-plane pods, one at a time. New workload pods wait until there is a new leader.`
   }
-  if (!hasEffect(allEffects, 'api-away')) return null
-  return `${t`The upgrade replaces the control-plane pods.`} ${summariseEffect('api-away')}`
+  const outage = allEffects.find(({ name }) => name === 'api-away')
+  if (!outage) return null
+  return `${t`The upgrade replaces the control-plane pods.`} ${explainEffect(outage)}`
 }
 
 /** A setting that the user has not set, and whose default differs between the two chart versions. */

@@ -4,10 +4,12 @@ import { type ChangeEffect, summariseEffect, isRenderFailure } from '../../../co
 import { type RenderedRelease, getChartMinor } from '../../../core/cluster/changes/rendered-release.ts'
 import { describeRejectedOldValues } from '../../../core/cluster/changes/rejected-values.ts'
 import { runbookBlock } from '../../runbook/write.ts'
-import type { PlanStep } from '../input.ts'
+import { getPrintedNames, type PlanInput, type PlannedUpgrade, type PlanStep } from '../input.ts'
 import { isBeyondOurEngine } from '../../../core/text/go/helm-error.ts'
 import { listObjectsOfManifests } from '../../../core/cluster/topology/workloads.ts'
 import { resolveNamespaceLimits } from '../../../core/cluster/topology/resources/namespace-limits.ts'
+import { buildShellCommand } from '../../../core/text/shell/command.ts'
+import { shellCode } from '../../../core/text/shell/compose.ts'
 
 // The steps that an upgrade plan shows instead of commands when the change cannot be made. An effect is a
 // consequence that the change would have for the running virtual cluster, such as a loss of data.
@@ -102,4 +104,30 @@ export function buildUncheckedLimitsSteps({ manifests, host }: RenderedRelease):
       blocks: runbookBlock.list(uncheckedNotes),
     },
   ]
+}
+
+/** The host facts do not count workload pods, so the user has to. */
+export function buildCountPodsSteps(
+  input: PlanInput,
+  upgrades: readonly PlannedUpgrade[],
+): readonly PlanStep[] {
+  const quotaSentences = upgrades
+    .flatMap(({ effects }) => effects)
+    .flatMap(({ name, detail }) => (name === 'quota-may-block-restart' && detail ? detail : []))
+  if (quotaSentences.length === 0) return []
+  const listPods = buildShellCommand(
+    'kubectl get',
+    'pods',
+    ['--namespace', getPrintedNames(input).namespace],
+    ['--output', 'name'],
+  )
+  const blocks = [
+    runbookBlock.text(quotaSentences.join(' ')),
+    runbookBlock.titledCommand(
+      t`Count the pods on the host cluster`,
+      shellCode`${listPods} | wc -l`,
+      t`You should see at least 1, and fewer than the quota allows. Their requests and limits must fit too. Otherwise, raise the quota in the new values first.`,
+    ),
+  ]
+  return [{ id: 'count-pods', title: t`Check that the pods fit the quota`, blocks }]
 }

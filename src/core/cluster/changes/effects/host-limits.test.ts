@@ -3,6 +3,7 @@ import { emptyHostFacts } from '../../../checks/engine/example-config.ts'
 import { defaultConfig } from '../../../config.ts'
 import { listChangeEffects } from '../effects.ts'
 import { nestedValues, renderedState } from '../rendered-release.fixture.ts'
+import { explainEffect } from '../effect.ts'
 
 const names = { namespace: defaultConfig.release.namespace, name: 'team' }
 const cap = (type: string, max: Record<string, string>) => ({
@@ -71,4 +72,31 @@ test.each([
       .toSorted()
       .join(' '),
   ).toBe(expected)
+})
+
+const allowPods = (count: number) => ({
+  'policies.resourceQuota': { enabled: true, quota: { 'count/pods': count } },
+})
+
+test.each([
+  {
+    about: 'comes with the LimitRange',
+    running: {},
+    next: { 'policies.limitRange.enabled': true },
+    warns: true,
+  },
+  { about: 'is lowered', running: allowPods(30), next: allowPods(20), warns: true },
+  { about: 'is raised', running: allowPods(10), next: allowPods(20), warns: false },
+  {
+    about: 'counts only jobs',
+    running: {},
+    next: { 'policies.resourceQuota': { enabled: true, scopes: ['Terminating'] } },
+    warns: false,
+  },
+])('a quota that $about gets a warning instead of a duration: $warns', async ({ running, next, warns }) => {
+  const from = await renderedState('0.36', nestedValues(running))
+  const text = listChangeEffects(from, await renderedState('0.36', nestedValues(next)))
+    .map(explainEffect)
+    .join(' ')
+  expect([text.includes('count/pods 20'), text.includes('2 minutes')]).toEqual([warns, !warns])
 })

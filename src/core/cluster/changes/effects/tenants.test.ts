@@ -45,7 +45,7 @@ test.each<[string, JsonObject, JsonObject, string[]]>([
   ['a larger pool', { ...nodes, ...pool({ a: 'b', c: 'd' }) }, { ...nodes, ...pool({ a: 'b' }) }, []],
   ['a stricter standard', security('baseline'), security('restricted'), ['pods-not-synced']],
   ['a looser standard', security('restricted'), security('baseline'), []],
-  ['a quota', {}, on('policies.resourceQuota'), ['new-pods-only']],
+  ['a quota', {}, on('policies.resourceQuota'), ['quota-may-block-restart', 'new-pods-only']],
   ['isolation', {}, on('policies.networkPolicy'), ['policies-enforced']],
   ['metrics off', on('integrations.metricsServer'), {}, ['metrics-removed']],
   ['cert-manager off', on('integrations.certManager'), {}, ['not-documented']],
