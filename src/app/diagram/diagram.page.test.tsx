@@ -118,6 +118,23 @@ test('shows the real nodes by name, and what is left of the virtual clusters on 
   expect(running.textContent).toContain('crmDown')
 })
 
+test('blames missing zone labels, and not the number of nodes', async () => {
+  const read = parseKubectlOutput(output.replaceAll(/ [ab]$/gm, ' <none>'))
+  if (!read.ok) throw new Error(read.message)
+  const cluster = { ...defaultConfig.cluster, ...summariseHostCluster(read.facts) }
+  const constraint = {
+    maxSkew: 1,
+    topologyKey: 'topology.kubernetes.io/zone',
+    whenUnsatisfiable: 'DoNotSchedule',
+    labelSelector: { matchLabels: { app: 'vcluster' } },
+  }
+  const overrides = {
+    controlPlane: { statefulSet: { scheduling: { topologySpreadConstraints: [constraint] } } },
+  }
+  await openPage({ config: { ...defaultConfig, host: read.facts, cluster, overrides } })
+  expect((await picture()).textContent).toContain('The API is down: no node has a zone label')
+})
+
 test('invents no node if none of the real ones can run the pods', async () => {
   const read = parseKubectlOutput(output.replaceAll('Ready    <none>', 'NotReady <none>'))
   if (!read.ok) throw new Error(read.message)

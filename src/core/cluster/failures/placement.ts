@@ -249,3 +249,9 @@ function listDomains(domainKind: FailureDomainKind, nodes: readonly SchedulableN
     nodes.map((node) => getFailureDomainName(domainKind, node)).filter((domain) => domain !== null),
   )
 }
+
+/** Helps to tell a lack of zones from a lack of nodes. */
+export const dropZoneRules = (workload: SimulatedWorkload): SimulatedWorkload => ({
+  ...workload,
+  placementRules: workload.placementRules.filter(({ domainKind }) => domainKind !== 'zone'),
+})

@@ -5,7 +5,7 @@ import { bytesPerGibibyte } from '../../text/formats/quantity.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
 import { fitPods } from './choose-nodes.ts'
 import type { InstallationModel } from './installation.ts'
-import { hasNode } from './placement.ts'
+import { dropZoneRules, hasNode } from './placement.ts'
 import { countNeededNodesAndZones, listNeedsOfRule } from '../footprint/needed-nodes.ts'
 import { hasAutomaticNodeProvisioning } from '../host/host-cluster.ts'
 import type { AnsweredCheck } from '../needs/check.ts'
@@ -70,10 +70,14 @@ export function adviseMachineType(installation: InstallationModel, platform: Pla
 
 /** We do not read other pods, so a fit that leaves no room for the usual system pods is not known to hold. */
 function checkRoom(
-  { nodes, workloads, hasGuessedTaints }: InstallationModel,
+  { nodes, workloads: zonedWorkloads, hasGuessedTaints }: InstallationModel,
   platform: Platform | null,
 ): boolean | null {
-  const fit = fitPods(nodes, workloads)
+  const zonedFit = fitPods(nodes, zonedWorkloads)
+  // Missing zones have a check of their own, and say nothing about the number or size of the nodes.
+  const areRulesMet = zonedFit.podsIgnoringRoom.every(hasNode)
+  const workloads = areRulesMet ? zonedWorkloads : zonedWorkloads.map(dropZoneRules)
+  const fit = areRulesMet ? zonedFit : fitPods(nodes, workloads)
   if (!fit.pods.every(hasNode)) return hasGuessedTaints ? null : false
   if (!fit.isRoomChecked) return null
   const reserve = platform === 'rke2' ? systemPodRequests.rke2 : systemPodRequests.usual

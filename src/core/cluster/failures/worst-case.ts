@@ -1,7 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import type { InstallationModel } from './installation.ts'
-import type { SimulatedWorkload, PodConstraints, SchedulableNode } from './placement.ts'
+import {
+  dropZoneRules,
+  type SimulatedWorkload,
+  type PodConstraints,
+  type SchedulableNode,
+} from './placement.ts'
 import { packPodsOntoNodes, fitPods } from './choose-nodes.ts'
 import { countPodsNeededToServe } from '../topology/availability.ts'
 import { isZoneSurvivalGuaranteed, listApiAndDnsWorkloads } from './zone-failure.ts'
@@ -108,7 +113,7 @@ function chooseToneAndTitle(
   const downWorkload = packedWorkloads.find(({ packing }) => packing.hasTooFewPods)?.workload
   if (downWorkload && downWorkload.replicaCount > 0 && isShortageAssumed(installation))
     return { tone: 'warning', title: describeAssumedShortage() }
-  if (downWorkload) return { tone: 'error', title: describeOutage(downWorkload) }
+  if (downWorkload) return { tone: 'error', title: describeOutage(downWorkload, installation.nodes) }
 
   const hasSingleControlPlane = packedWorkloads.some(
     ({ workload }) => workload.component === 'controlPlane' && workload.replicaCount === 1,
@@ -147,10 +152,17 @@ function warnAboutWorkloads(workloadsAtRisk: readonly PackedWorkload[]): ToneAnd
   return { tone: 'warning', title }
 }
 
-function describeOutage({ component, replicaCount }: SimulatedWorkload): string {
+function describeOutage(workload: SimulatedWorkload, nodes: readonly SchedulableNode[]): string {
+  const { component, replicaCount } = workload
   if (component === 'coredns')
     return replicaCount === 0 ? t`DNS is down: CoreDNS has 0 replicas` : t`DNS is down: no node fits CoreDNS`
-  if (replicaCount > 0) return t`The API is down: too few nodes`
+  if (replicaCount > 0) {
+    if (packWorkloadTightly(dropZoneRules(workload), nodes).hasTooFewPods)
+      return t`The API is down: too few nodes`
+    return nodes.some(({ zone }) => zone !== null)
+      ? t`The API is down: too few zones`
+      : t`The API is down: no node has a zone label`
+  }
   return component === 'etcd'
     ? t`The API is down: etcd has 0 members`
     : t`The API is down: the control plane has 0 replicas`

@@ -19,6 +19,8 @@ import { type CpuAndMemory, findLackingResource, readNodeSize } from './node-siz
 export interface NodeFit {
   readonly fitting: readonly HostNode[]
   readonly unfitNodesByReason: ReadonlyMap<string, readonly HostNode[]>
+  /** What the first node lacks that is unfit only because of its size. */
+  readonly lackingResource: keyof CpuAndMemory | null
 }
 
 type PodTemplate = Pick<Workload, 'podSpec' | 'containers' | 'initContainers'>
@@ -39,23 +41,26 @@ export function findFittingNodes(host: HostFacts, podTemplate: PodTemplate): Nod
   const findUnfitReason = createUnfitReasonFinder(host, podTemplate)
   const fittingNodes: HostNode[] = []
   const unfitNodesByReason = new Map<string, HostNode[]>()
+  const requests = sumPodRequests(podTemplate)
+  let lackingResource: NodeFit['lackingResource'] = null
   for (const node of nodes) {
-    const reason = findUnfitReason(node)
+    const refusal = findUnfitReason(node)
+    if (refusal === null) lackingResource ??= findLackingResource(requests, readNodeSize(node))
+    const reason = refusal ?? describeMissingResources(node, requests)
     if (reason === null) fittingNodes.push(node)
     else if (unfitNodesByReason.has(reason)) unfitNodesByReason.get(reason)?.push(node)
     else unfitNodesByReason.set(reason, [node])
   }
-  return { fitting: fittingNodes, unfitNodesByReason }
+  return { fitting: fittingNodes, unfitNodesByReason, lackingResource }
 }
 
-/** Creates a function that returns the first reason why a node cannot run the pods, or null if it can. */
+/** Creates a function that returns the first reason other than its size why a node cannot run the pods. */
 function createUnfitReasonFinder(
   host: HostFacts,
   podTemplate: PodTemplate,
 ): (node: HostNode) => string | null {
   const tolerations = read.objectList(podTemplate.podSpec, ['tolerations'])
   const alternativeSelectors = listNodeLabelAlternatives(podTemplate.podSpec)
-  const requests = sumPodRequests(podTemplate)
   // A pod is pinned to a node by the label kubernetes.io/hostname, which the host facts lack. That label
   // usually equals the node's name, so we compare names, and ignore a pin that matches none.
   const pinnedNodeName = findPinnedNodeName(podTemplate)
@@ -64,11 +69,7 @@ function createUnfitReasonFinder(
     const unusableState = describeUnusableState(node)
     if (unusableState !== null) return unusableState
     if (pinnedNode && node !== pinnedNode) return t`pinned to ${pinnedNode.name}`
-    return (
-      describeBlockingTaint(node, tolerations, host) ??
-      describeWrongLabels(node, alternativeSelectors) ??
-      describeMissingResources(node, requests)
-    )
+    return describeBlockingTaint(node, tolerations, host) ?? describeWrongLabels(node, alternativeSelectors)
   }
 }
 

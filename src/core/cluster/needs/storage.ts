@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { readAsWorkload } from '../topology/workloads.ts'
+import { readAsWorkload, type Workload } from '../topology/workloads.ts'
 import { cloudDiskDrivers, hyperdiskBalanced, guessDiskType } from '../../chart/facts/disks.ts'
 import {
   firstKubernetesVersions,
@@ -11,8 +11,9 @@ import type { JsonObject } from '../../text/json.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { type HostCheck, buildClusterObjectCheck } from './check.ts'
-import { detectEbsDriver, type StatedAndReadHostFacts } from './fitting-class.ts'
+import { detectEbsDriver, findHostStorageClass, type StatedAndReadHostFacts } from './fitting-class.ts'
 import { findContradictingPlatform } from '../host/find-platform.ts'
+import type { HostFacts } from '../host/host-facts.ts'
 
 // Builds the checks that the host cluster has the storage classes and CSI drivers for the rendered volume
 // claims. The wizard answers a check itself if the host facts have what it asks for. Otherwise, the user has
@@ -32,7 +33,7 @@ export function listStorageChecks(
   objects: readonly JsonObject[],
   { cluster, host: hostFacts }: StatedAndReadHostFacts,
 ): readonly HostCheck[] {
-  const classNames = listClaimedClassNames(objects)
+  const classNames = listClaimedClassNames(objects, hostFacts)
   if (classNames.length === 0) return []
 
   const canWizardAnswer = Boolean(hostFacts?.storageClasses)
@@ -52,11 +53,37 @@ export function listStorageChecks(
   return platform === 'eks' ? [buildEbsDriverCheck(ebsDriver), ...classChecks] : classChecks
 }
 
-function listClaimedClassNames(objects: readonly JsonObject[]): readonly string[] {
-  const claims = objects.flatMap((object) =>
-    object['kind'] === 'PersistentVolumeClaim' ? [object] : readAsWorkload(object).claimTemplates,
-  )
-  return [...new Set(claims.map((claim) => read.string(claim, ['spec', 'storageClassName'])))]
+const readClassName = (claim: JsonObject): string => read.string(claim, ['spec', 'storageClassName'])
+
+function listClaimedClassNames(
+  objects: readonly JsonObject[],
+  host: HostFacts | null | undefined,
+): readonly string[] {
+  const claims = objects.flatMap((object) => {
+    if (object['kind'] === 'PersistentVolumeClaim') return [object]
+    const workload = readAsWorkload(object)
+    return workload.claimTemplates.filter((template) => !isBoundWithoutClass(workload, template, host))
+  })
+  return [...new Set(claims.map(readClassName))]
+}
+
+/** A volume that was made by hand needs no class. It shows in the facts as a bound claim of each replica. */
+export function isBoundWithoutClass(
+  { object, name, replicas }: Workload,
+  claimTemplate: JsonObject,
+  host: HostFacts | null | undefined,
+): boolean {
+  const className = readClassName(claimTemplate)
+  if (!host?.storageClasses || findHostStorageClass(className, host)) return false
+  const namespace = read.scalarAsString(object, ['metadata', 'namespace'])
+  const prefix = `${read.string(claimTemplate, ['metadata', 'name'])}-${name}-`
+  const boundClaims = (host.virtualClusters ?? [])
+    .flatMap((cluster) => (cluster.namespace === namespace ? (cluster.claims ?? []) : []))
+    .filter((claim) => claim.name.startsWith(prefix) && Number(claim.name.slice(prefix.length)) < replicas)
+    .filter(
+      ({ phase, storageClass }) => phase === 'Bound' && [unsetClassName, storageClass].includes(className),
+    )
+  return replicas > 0 && boundClaims.length === replicas
 }
 
 /** Whether the platform already tells us if the class exists, so that the user need not look. */

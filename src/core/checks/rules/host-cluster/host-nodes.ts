@@ -13,6 +13,7 @@ import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/ru
 import { editValue, fix } from '../../engine/fixes.ts'
 import { addDefaultResources } from '../../../cluster/topology/resources/pod-resources.ts'
 import { getNamespaceLimits } from '../manifests/rendered-objects.ts'
+import type { Path } from '../../../text/json.ts'
 
 // This file finds out which nodes of the host cluster can run a workload (the control plane, etcd or
 // CoreDNS), and has the rule that reports when none can. The nodes are read from the output of kubectl.
@@ -70,15 +71,30 @@ function checkSomeNodeFits(context: RuleContext, workload: WorkloadWithPaths): r
   const selectorPath = [...workload.schedulingPath, 'nodeSelector']
   const hasUserSelector = getAtPath(context.overrides, selectorPath) !== undefined
   let finding: RawFinding = {
-    paths: [hasUserSelector ? selectorPath : workload.schedulingPath],
+    paths: [findRequestPath(workload, fit) ?? (hasUserSelector ? selectorPath : workload.schedulingPath)],
     message: t`No node can run the ${workload.podsDisplayName} (${describeUnfitNodes(fit)}).`,
   }
   // For CoreDNS, this is only a warning, because the API starts without DNS.
   if (workload.name === 'CoreDNS') finding = { ...finding, severity: 'warning', stops: 'its-pod' }
   if (hasUserSelector && wouldFitWithoutSelector(context, workload)) {
-    return [{ ...finding, fix: fix.toConfirm(t`Remove the node selector`, editValue.unset(selectorPath)) }]
+    return [
+      {
+        ...finding,
+        paths: [selectorPath],
+        fix: fix.toConfirm(t`Remove the node selector`, editValue.unset(selectorPath)),
+      },
+    ]
   }
   return [finding]
+}
+
+/** If a node accepts the pods and is only too small, the request is the setting to change. */
+function findRequestPath(
+  { name, schedulingPath }: WorkloadWithPaths,
+  { lackingResource }: NodeFit,
+): Path | null {
+  const workloadPath = name === 'CoreDNS' ? schedulingPath : schedulingPath.slice(0, -1)
+  return lackingResource && [...workloadPath, 'resources', 'requests', lackingResource]
 }
 
 function wouldFitWithoutSelector({ host }: RuleContext, workload: WorkloadWithPaths): boolean {

@@ -15,6 +15,9 @@ import {
   resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 import { formatComponentName } from '../../engine/wording.ts'
+import { isBoundWithoutClass } from '../../../cluster/needs/storage.ts'
+import { findClusterComponents } from '../../../cluster/topology/components.ts'
+import { read } from '../../../text/values/tree.ts'
 
 // These rules compare the storage classes of the volume claims with those of the host cluster, which are read
 // from the output of kubectl.
@@ -150,7 +153,7 @@ function checkClassesExist(context: RuleContext): readonly RawFinding[] {
   const hasDefaultClass = hostClasses.some(({ isDefault }) => isDefault)
   const findings: RawFinding[] = []
   for (const { hostClass, classSetting } of resolveEffectiveStorageClasses(context)) {
-    if (hostClass) continue
+    if (hostClass || hasBoundVolumes(context, classSetting)) continue
     // The class name is empty if the values name no class, and the host cluster has no default class or
     // several. Of several, Kubernetes picks one, so the claim does get a class.
     const getsOneOfSeveralDefaults = classSetting.className === '' && hasDefaultClass
@@ -158,6 +161,15 @@ function checkClassesExist(context: RuleContext): readonly RawFinding[] {
     findings.push(reportUnusableClass(context, classSetting, describeMissingClass(context, classSetting)))
   }
   return findings
+}
+
+function hasBoundVolumes(context: RuleContext, { claimSettings }: StorageClassSetting): boolean {
+  const { controlPlane, etcd } = findClusterComponents(context, context.renderedChart?.manifests ?? [])
+  const workload = claimSettings.componentName === 'etcd' ? etcd : controlPlane
+  const template = workload?.claimTemplates.find(
+    (claim) => read.string(claim, ['metadata', 'name']) === 'data',
+  )
+  return Boolean(workload && template && isBoundWithoutClass(workload, template, context.host))
 }
 
 function describeMissingClass(

@@ -167,11 +167,14 @@ function describeNodeShortage(
   if (pinnedNode !== null)
     return t`${replicas} ${podsDisplayName} need a node each, but are pinned to ${pinnedNode}.`
   const nodeFit = computeHostNodeFit(context, workload)
-  if (nodeFit && nodeFit.unfitNodesByReason.size > 0)
-    return t`${replicas} ${podsDisplayName} need a node each, but only ${formatNodeNames(nodeFit.fitting)} can run them (${describeUnfitNodes(nodeFit)}).`
   if (nodeCount === null)
     return t`${replicas} ${podsDisplayName} need ${replicas} nodes: with fewer, some stay Pending.`
-  return t`${replicas} ${podsDisplayName} need a node each, but the host cluster has only ${nodeCount}.`
+  const shortage =
+    nodeFit && nodeFit.unfitNodesByReason.size > 0
+      ? t`${replicas} ${podsDisplayName} need a node each, but only ${formatNodeNames(nodeFit.fitting)} can run them (${describeUnfitNodes(nodeFit)}).`
+      : t`${replicas} ${podsDisplayName} need a node each, but the host cluster has only ${nodeCount}.`
+  // A cluster autoscaler leaves no sign on the nodes that were read.
+  return nodeFit ? `${shortage} ${t`Pods stay Pending unless nodes are added.`}` : shortage
 }
 
 function checkZoneCount(context: RuleContext, { workload, path }: AffinityTerm): readonly RawFinding[] {
