@@ -17,6 +17,7 @@ import { useWizard } from '../base/state/store.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
 import { t } from '../../i18n/index.ts'
+import { UnreadHostFacts, useUnreadHostFacts } from '../base/components/UnreadHostFacts.tsx'
 
 interface NotCheckedProps {
   readonly report: InstallerReport | null | undefined
@@ -25,7 +26,8 @@ interface NotCheckedProps {
 }
 
 /**
- * Lists what the page does not check: versions that are newer than its rules, and fields of the installer.
+ * Lists what the page does not check: unread host facts, versions that are newer than its rules, and fields
+ * of the installer.
  */
 export function NotChecked({ report, analysis }: NotCheckedProps): React.JSX.Element | null {
   const installerId = useWizard(({ config }) => resolveInstaller(config).tool)
@@ -34,11 +36,17 @@ export function NotChecked({ report, analysis }: NotCheckedProps): React.JSX.Ele
   const hasUncheckedFields = Boolean(report?.uncheckedFields.length)
   const versions = analysis && findUncheckedVersions(analysis.runningRelease, analysis.newRelease)
   const oldValuesNote = analysis && describeRejectedOldValues(analysis.runningRelease)
-  if (!oldValuesNote && !versions && !areFilesMissing && !hasUncheckedFields) return null
+  const hasUnreadFacts = useUnreadHostFacts() !== null
+  if (!hasUnreadFacts && !oldValuesNote && !versions && !areFilesMissing && !hasUncheckedFields) return null
   return (
     <Group title={getUncheckedFieldsTitle()}>
       <Panel>
         {oldValuesNote && <PanelRow>{oldValuesNote}</PanelRow>}
+        {hasUnreadFacts && (
+          <PanelRow>
+            <UnreadHostFacts />
+          </PanelRow>
+        )}
         {versions && (
           <PanelRow>
             <p>

@@ -7,15 +7,22 @@ import { useWizard } from '../base/state/store.ts'
 import { describeAge, areHostFactsOld, useAgeMs } from '../host/describe-host.ts'
 import styles from './Clusters.module.css'
 import { messages } from './messages.ts'
+import { UnreadHostFacts, useUnreadHostFacts } from '../base/components/UnreadHostFacts.tsx'
 
 /**
  * The panel below the table of virtual clusters. It shows the two sources of the table, kubectl output from
  * the host cluster and files from Git, with a button to load each.
  */
 export function ClusterSources(): React.JSX.Element {
+  const hasUnreadFacts = useUnreadHostFacts() !== null
   return (
     <Panel className={styles['sources']}>
       <HostClusterRow />
+      {hasUnreadFacts && (
+        <PanelRow>
+          <UnreadHostFacts />
+        </PanelRow>
+      )}
       <GitFilesRow />
     </Panel>
   )

@@ -30,6 +30,7 @@ import {
   FailureRecoverySteps,
   SpreadRuleAdvice,
 } from './WhatIfPanels.tsx'
+import { UnreadHostFacts } from '../base/components/UnreadHostFacts.tsx'
 
 // The "What if" page. The user lets nodes and zones fail in a simulation to see what still works and what to
 // do, or compares all failures in a table. The page can also be opened for a node that has really failed, to
@@ -208,6 +209,7 @@ function Simulation({
         {failure && <FailureRecoverySteps installation={installation} failure={failure} />}
       </div>
       <FailureTable rows={rows} selectedRow={selectedRow} onSelectFailure={selectFromTable} />
+      <UnreadHostFacts />
     </div>
   )
 }

@@ -65,6 +65,8 @@ function HostFactsDialog({ onClose }: Pick<HostDialogProps, 'onClose'>): React.J
 /** Asks only for kubectl output, and closes as soon as the output was read. */
 function VirtualClusterListDialog({ onClose }: Pick<HostDialogProps, 'onClose'>): React.JSX.Element {
   const notifyAndClose = (facts: HostFacts): void => {
+    // The dialog then says why the list is missing.
+    if (facts.virtualClusters === null) return
     notify({ tone: 'info', text: messages.checkedCluster(describeHost(facts)) })
     onClose()
   }

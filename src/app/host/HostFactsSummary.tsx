@@ -1,5 +1,7 @@
 import type { HostFacts } from '../../core/cluster/host/index.ts'
 import { describeAge, describeHost, areHostFactsOld, useAgeMs } from './describe-host.ts'
+import { useUnreadHostFacts } from '../base/components/UnreadHostFacts.tsx'
+import { hostCheckMessages as messages } from './host-messages.ts'
 
 /**
  * A small note below the list of steps. It summarises the facts that were read from the host cluster, and
@@ -11,9 +13,11 @@ export default function HostFactsSummary({ host }: { readonly host: HostFacts })
   const isAgeKnown = pasteTime !== undefined
   // A hook cannot be skipped, so it gets 0 if the time is unknown. The age is not shown then.
   const ageMs = useAgeMs(pasteTime ?? 0)
+  const hasGaps = useUnreadHostFacts() !== null
   return (
     <>
-      <small>{describeHost(host)}</small>
+      {host.nodes && <small>{describeHost(host)}</small>}
+      {hasGaps && <small>{messages.notFullyRead()}</small>}
       {isAgeKnown && <small data-old={areHostFactsOld(ageMs)}>{describeAge(ageMs)}</small>}
     </>
   )

@@ -9,6 +9,7 @@ import styles from './HostDialog.module.css'
 import { hostRequirementMessages as messages } from './host-messages.ts'
 import { ShellCommands } from '../base/export/ShellCommands.tsx'
 import { addConfirmedCheck, removeConfirmedCheck } from '../base/form/confirmed-checks.ts'
+import { isAboutNodeSize } from '../base/state/host-needs.ts'
 
 // Lists the requirements that the host cluster must meet for this configuration, and whether it is known to
 // meet them.
@@ -45,6 +46,7 @@ function RequirementRow({ requirement }: RequirementProps): React.JSX.Element {
   const isResultUnknown = isMet === null
   const needsAttention = isMet !== true
   const canOfferAddCommand = isMet === false && Boolean(requirement.help)
+  const foundText = isAboutNodeSize(requirement) ? messages.largeEnough() : messages.found()
   const toggleButton = (
     <Button variant="link" aria-expanded={areCommandsOpen} onClick={() => setCommandsOpen(!areCommandsOpen)}>
       {canOfferAddCommand ? messages.howToAdd() : messages.howToCheck()}
@@ -60,9 +62,7 @@ function RequirementRow({ requirement }: RequirementProps): React.JSX.Element {
       {isResultUnknown ? (
         <ConfirmationSelect requirementId={id} inputId={inputId} />
       ) : (
-        <StatusText tone={isMet ? 'ok' : 'warning'}>
-          {isMet ? messages.found() : messages.missing()}
-        </StatusText>
+        <StatusText tone={isMet ? 'ok' : 'warning'}>{isMet ? foundText : messages.missing()}</StatusText>
       )}
     </LabelledRow>
   )

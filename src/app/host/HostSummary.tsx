@@ -18,6 +18,7 @@ import { StatusText } from '../../ui/Panel.tsx'
 import { describeChangedValues, getPasteControlId } from './changed-values.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useRecentAnswer } from '../base/state/recent-answers.ts'
+import { UnreadHostFacts, useUnreadHostFacts } from '../base/components/UnreadHostFacts.tsx'
 
 /**
  * Summarises in one line the facts that were read from the host cluster with kubectl, and their age. Below
@@ -36,6 +37,8 @@ export default function HostSummary(): React.JSX.Element | null {
     ({ view }) => view.findings.find(({ rule }) => rule === 'platform-mismatch')?.message,
   )
   const lastPaste = useRecentAnswer([getPasteControlId(lastRead?.at ?? 0)])
+  // "No warnings" would look like the result of a check that still needs its second command.
+  const isResultOpen = Boolean(useUnreadHostFacts()?.offer) && readiness.tone === 'plain'
   if (!hostFacts) return null
   const changeTexts = lastPaste
     ? describeChangedValues(lastPaste.stateBefore.config, lastPaste.stateAfter.config)
@@ -57,7 +60,7 @@ export default function HostSummary(): React.JSX.Element | null {
           {messages.forget()}
         </Button>
       </div>
-      <p>
+      <p hidden={isResultOpen}>
         <StatusText tone={readiness.tone}>
           {[readiness.title, readiness.detail].filter(Boolean).join('. ')}
         </StatusText>
@@ -70,6 +73,7 @@ export default function HostSummary(): React.JSX.Element | null {
       ))}
       {differingAnswersText && <p>{messages.overriddenByAnswers(differingAnswersText)}</p>}
       {unknownFactsText && <p>{messages.unknownFacts(unknownFactsText)}</p>}
+      <UnreadHostFacts offersCommand />
     </div>
   )
 }

@@ -1,5 +1,5 @@
 import { describeHost } from './describe-host.ts'
-import { t } from '../../i18n/index.ts'
+import { t, translate } from '../../i18n/index.ts'
 import {
   type Config,
   diffValues,
@@ -10,6 +10,8 @@ import {
   getAtPath,
 } from '../../core/index.ts'
 import type { HostFacts } from '../../core/cluster/host/index.ts'
+import { findFormLocations } from '../../wizard/steps/field-index.ts'
+import { withComponentPrefix } from '../../wizard/summary/settings.ts'
 
 /** The log of recent answers keeps the config before and after a paste under this ID. */
 export const getPasteControlId = (pasteTimeMs: number): string => `host-facts/${pasteTimeMs}`
@@ -19,10 +21,10 @@ export function describeChangedValues(before: Config, after: Config): readonly s
   const { host } = after
   if (!host) return []
   const sentences = new Set<string>()
-  const otherPaths: string[] = []
+  const otherTitles = new Set<string>()
   for (const { path } of diffValues(before.overrides, after.overrides)) {
     if (path.at(-1) !== 'storageClass') {
-      otherPaths.push(formatPath(path))
+      otherTitles.add(nameSetting(path))
       continue
     }
     const [oldClass, newClass] = [readClass(before, path), readClass(after, path)]
@@ -30,8 +32,16 @@ export function describeChangedValues(before: Config, after: Config): readonly s
       newClass === '' ? t`The default storage class now applies.` : t`The storage class is now ${newClass}.`
     sentences.add(`${change} ${explainClassChange(oldClass, newClass, after.cluster, host)}`)
   }
-  if (otherPaths.length > 0) sentences.add(t`Changed to suit ${describeHost(host)}: ${otherPaths.join(', ')}`)
+  if (otherTitles.size > 0)
+    sentences.add(t`Changed to suit ${describeHost(host)}: ${[...otherTitles].join(', ')}`)
   return [...sentences]
+}
+
+function nameSetting(path: Path): string {
+  const entries = findFormLocations(path).flatMap(({ entry }) => entry ?? [])
+  // An entry with a `path` is a field. The title of a question would not say which of its settings changed.
+  const field = entries.find((entry) => 'path' in entry) ?? entries[0]
+  return field ? withComponentPrefix(translate(field.title), path) : formatPath(path)
 }
 
 function readClass({ overrides }: Config, path: Path): string {

@@ -11,9 +11,6 @@ import type { StatedClusterFacts } from '../../core/index.ts'
 /** The platform, Kubernetes version, number of nodes and number of zones. Each is null if it is not known. */
 type HostOverview = ReturnType<typeof summariseHostCluster>
 
-/** A fact that has a name for users. It is a field of `HostFacts`, except for `zones`. */
-type NamedFactId = keyof typeof messages.factNames
-
 type NodeCountFormatter = (nodeCount: number) => string
 
 const minuteMs = 60_000
@@ -59,13 +56,11 @@ export function describeDifferingAnswers(userAnswers: StatedClusterFacts, facts:
   return describeOverview(differingAnswers, messages.nodes)
 }
 
-/**
- * Names the facts that the kubectl output lacked, such as `zones, quotas`. Returns an empty string if there
- * are none.
- */
+/** Names what the listed nodes do not show, such as `zones`. Returns an empty string if there is nothing. */
 export function describeUnknownHostFacts(facts: HostFacts): string {
-  const factIds = Object.keys(messages.factNames) as NamedFactId[]
-  const unknownFactIds = factIds.filter((id) => shouldReportAsUnknown(id, facts))
+  if (!facts.nodes) return ''
+  const overview = summariseHostCluster(facts)
+  const unknownFactIds = (['platform', 'zones'] as const).filter((id) => overview[id] === null)
   return unknownFactIds.map((id) => messages.factNames[id]()).join(', ')
 }
 
@@ -109,12 +104,6 @@ function describeSize(overview: HostOverview, formatNodeCount: NodeCountFormatte
   if (nodeCount === null) return zoneCount ? messages.zones(zoneCount) : null
   const nodesText = formatNodeCount(nodeCount)
   return zoneCount ? messages.nodesInZones(nodesText, zoneCount) : nodesText
-}
-
-function shouldReportAsUnknown(factId: NamedFactId, facts: HostFacts): boolean {
-  if (factId !== 'zones') return facts[factId] === null
-  // The zones are counted from the nodes. If the nodes are unknown, it is enough to report the nodes.
-  return facts.nodes !== null && summariseHostCluster(facts).zones === null
 }
 
 function parseKubeMinor(kubeVersion: string | null): string | undefined {

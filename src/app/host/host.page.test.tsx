@@ -5,6 +5,7 @@ import { defaultConfig, encodeLink } from '../../core/index.ts'
 import { listRecentDrafts } from '../base/state/drafts.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
 import { firstVisit } from '../../wizard/actions/wander.fixture.ts'
+import { forbiddenHostOutput, printNamespaceLimits } from '../../core/cluster/host/outputs.fixture.ts'
 
 const dialog = () => within(screen.getByRole('dialog', { name: 'Host cluster' }))
 
@@ -112,8 +113,17 @@ test('an error of kubectl is told apart from other text', async () => {
 
 test('what the user may not list is named', async () => {
   await paste(await openPage(), recordedOutput('forbidden'))
-  const unknown = await screen.findByText(/^Not known:/)
-  expect(unknown.textContent).toBe('Not known: host platform, nodes, runtime classes.')
+  expect((await dialog().findByText(/^Not read \(/)).textContent).toBe('Not read (forbidden): nodes.')
+})
+
+test('the administrator of one namespace gets a command, whose output finds its limits', async () => {
+  const page = await openPage()
+  await paste(page, forbiddenHostOutput)
+  await dialog().findByRole('button', { name: /^Copy.*get resourcequotas/ })
+  await paste(page, printNamespaceLimits(defaultConfig.release.namespace))
+  await dialog().findByText(/^Not read \(forbidden\): nodes.*namespaces\.$/)
+  await dialog().findByText(/will not start|errors/)
+  expect(dialog().queryByRole('button', { name: /^Copy.*get resourcequotas/ })).toBeNull()
 })
 
 test('the corner of the steps offers it as well, and gets the focus back', async () => {

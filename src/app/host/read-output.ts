@@ -1,4 +1,10 @@
-import { type HostFacts, parseKubectlOutput, explainMissingFacts } from '../../core/cluster/host/index.ts'
+import {
+  type HostFacts,
+  hostListIds,
+  type UnusedReason,
+  parseKubectlOutput,
+  explainMissingFacts,
+} from '../../core/cluster/host/index.ts'
 import type { Parsed } from '../../core/index.ts'
 import { hostCheckMessages as messages } from './host-messages.ts'
 
@@ -6,6 +12,8 @@ import { hostCheckMessages as messages } from './host-messages.ts'
 
 /** What the output must contain: any fact about the host cluster, or the list of its virtual clusters. */
 export type ExpectedKubectlContent = 'host-facts' | 'virtual-clusters'
+
+const reasonsWithCommand: ReadonlySet<UnusedReason> = new Set(['no-rows', 'no-namespace', 'described'])
 
 /** Returns the facts in the text, or an error message for the user. */
 export function parseHostOutput(text: string, expectedContent: ExpectedKubectlContent): Parsed<HostFacts> {
@@ -19,8 +27,10 @@ export function parseHostOutput(text: string, expectedContent: ExpectedKubectlCo
 }
 
 function hasExpectedContent(facts: HostFacts, expectedContent: ExpectedKubectlContent): boolean {
-  // A fact is null if the text does not contain it.
-  const { virtualClusters, ...otherFacts } = facts
-  if (expectedContent === 'virtual-clusters') return virtualClusters !== null
-  return Object.values(otherFacts).some((fact) => fact !== null)
+  // The summary of the facts answers such output with what is missing, and with the command that reads it.
+  if (facts.forbidden || facts.unused?.some(({ reason }) => reasonsWithCommand.has(reason))) return true
+  // A list is null if the text does not contain it.
+  if (expectedContent === 'virtual-clusters')
+    return facts.virtualClusters !== null || Boolean(facts.readNamespaces)
+  return hostListIds.some((id) => id !== 'virtualClusters' && facts[id] !== null)
 }

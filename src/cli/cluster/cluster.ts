@@ -1,10 +1,16 @@
 import { type AnsweredCheck, defaultConfig } from '../../core/index.ts'
-import { hostFactCommands, type HostFacts, addContextOption } from '../../core/cluster/host/index.ts'
+import {
+  hostFactCommands,
+  type HostFacts,
+  type NeededFacts,
+  type ParsedHostOutput,
+  addContextOption,
+} from '../../core/cluster/host/index.ts'
 import { type ExitCode, type Io, printUnredacted, type ProgramOutput } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
-import { describeFacts } from './describe-facts.ts'
+import { describeFacts, formatUnreadFacts } from './describe-facts.ts'
 import { checkHostRequirements, formatHostCheckResults } from './cluster-checks.ts'
-import { hasFacts, readHostFactFiles, parseHostFacts, virtualClusterAdvice } from '../input/host-files.ts'
+import { readHostFactFiles, parseHostFacts, virtualClusterAdvice } from '../input/host-files.ts'
 import { toLogSafeJson, toLogSafeText } from '../safe-text.ts'
 import { defineConfigurationOptions, defineOutputOption } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
@@ -22,12 +28,13 @@ Usage: vcluster-wizard cluster                       print the two commands that
        vcluster-wizard cluster FILE ... -f VALUES    also check what these values need from the host cluster
 
 FILE contains the output of these commands. The usual tables of "kubectl get", its JSON and YAML, and "helm list" are read as
-well, but prove less. Several outputs can be in one file. Of several files, later ones replace the kinds that they list.`
+well, but prove less. Several outputs can be in one file. Of several files, later ones update the kinds that they list.`
 
 const details = `With --run, the format "kubectl" prints what kubectl printed, to save it for the option "cluster" of other commands.
 
-In the JSON output, a list is null if it was not read, and empty if nothing exists. With -f, "checks" contains true, false or
-null (not known) for each requirement: {"storageclass/gp3": true}.
+In the JSON output, a list is null if it was not read, and empty if nothing exists. "readNamespaces" names the namespaces of a
+list that was not read in all. With -f, "checks" contains true, false or null (not known) for each requirement:
+{"storageclass/gp3": true}.
 
 Exit codes: 0 success, 1 the text has no facts, or they are about a virtual cluster, 2 usage error.`
 
@@ -71,9 +78,9 @@ export const clusterCommand = defineCommand({
       await io.out(`${commandsToRunByHand}\n`)
       return 0
     }
-    const { facts, cause } = await readHostFactFiles(io, kubectlOutputFiles)
+    const { cause, ...output } = await readHostFactFiles(io, kubectlOutputFiles)
     if (cause !== null) io.err(`${cause}\n`)
-    return checkAndReport(io, facts, options, notKubectlMessage)
+    return checkAndReport(io, output, options, notKubectlMessage)
   },
 })
 
@@ -100,10 +107,11 @@ async function inspectLiveCluster(io: Io, options: ClusterOptions): Promise<Exit
   io.err(`Reading ${contextDescription} with kubectl:\n`)
 
   const kubectlOutput = await runKubectlCommands(io, runProgram, options.context)
-  const facts = parseHostFacts({ sourceName: 'kubectl', text: kubectlOutput })
-  const shouldPrintRawOutput = options.output === 'kubectl' && hasFacts(facts)
-  if (!shouldPrintRawOutput) return checkAndReport(io, facts, options, 'kubectl could not read the cluster.')
+  const output = parseHostFacts({ sourceName: 'kubectl', text: kubectlOutput })
+  const shouldPrintRawOutput = options.output === 'kubectl' && output.isRecognised
+  if (!shouldPrintRawOutput) return checkAndReport(io, output, options, 'kubectl could not read the cluster.')
 
+  io.err(formatUnreadFacts(output.facts, getNeededFacts(options)))
   const contextSuffix = contextName === null ? '' : `, context ${contextName}`
   await printUnredacted(io, `# ${new Date().toISOString()}${contextSuffix}\n${kubectlOutput}`)
   return 0
@@ -151,10 +159,11 @@ async function runOrExplainFailure(
  */
 async function checkAndReport(
   io: Io,
-  facts: HostFacts,
+  output: ParsedHostOutput,
   options: ClusterOptions,
   noFactsMessage: string,
 ): Promise<ExitCode> {
+  const { facts } = output
   let checkResults: readonly AnsweredCheck[] | null = null
   const hasValuesFiles = Boolean(options.file)
   if (hasValuesFiles) {
@@ -163,17 +172,29 @@ async function checkAndReport(
     if (!checkResults) return 1
   }
 
-  const whyUnusable = explainUnusableFacts(facts, noFactsMessage)
+  const whyUnusable = explainUnusableFacts(output, noFactsMessage)
   const isUsable = whyUnusable === null
   if (!isUsable) io.err(`${whyUnusable}\n`)
+  const needed = getNeededFacts(options)
+  // The text report ends with the note.
+  const needsNote = isUsable ? options.output === 'json' : Boolean(facts.forbidden ?? facts.unused)
+  if (needsNote) io.err(formatUnreadFacts(facts, needed))
   if (options.output === 'json') await io.out(formatJsonReport(facts, checkResults))
-  else if (isUsable) await io.out(formatTextReport(facts, checkResults))
+  else if (isUsable) await io.out(formatTextReport(facts, needed, checkResults))
   return isUsable ? 0 : 1
 }
 
+const getNeededFacts = ({ namespace }: ClusterOptions): NeededFacts => ({
+  namespace,
+  needsVirtualClusters: true,
+})
+
 /** Returns null if the facts describe a host cluster. */
-function explainUnusableFacts(facts: HostFacts, noFactsMessage: string): string | null {
-  if (!hasFacts(facts)) return noFactsMessage
+function explainUnusableFacts(
+  { facts, isRecognised }: ParsedHostOutput,
+  noFactsMessage: string,
+): string | null {
+  if (!isRecognised) return noFactsMessage
   const isFromVirtualCluster = facts.isVirtual
   return isFromVirtualCluster ? virtualClusterAdvice : null
 }
@@ -184,7 +205,11 @@ function formatJsonReport(facts: HostFacts, checkResults: readonly AnsweredCheck
   return `${toLogSafeJson({ ...facts, checks: resultsById }, 2)}\n`
 }
 
-function formatTextReport(facts: HostFacts, checkResults: readonly AnsweredCheck[] | null): string {
+function formatTextReport(
+  facts: HostFacts,
+  needed: NeededFacts,
+  checkResults: readonly AnsweredCheck[] | null,
+): string {
   const resultsTable = checkResults ? `\n${formatHostCheckResults(checkResults)}` : ''
-  return toLogSafeText(describeFacts(facts) + resultsTable)
+  return toLogSafeText(describeFacts(facts, needed) + resultsTable)
 }

@@ -1,6 +1,8 @@
 import {
   type HostFacts,
   type HostNode,
+  type NeededFacts,
+  describeUnreadFacts,
   type RunningVirtualCluster,
   listUsableHostNodes,
   hasAutomaticNodeProvisioning,
@@ -18,19 +20,6 @@ type HostObject<Kind extends 'storageClasses' | 'namespaces' | 'quotas'> = NonNu
   HostFacts[Kind]
 >[number]
 
-const kindTitles = {
-  nodes: 'nodes',
-  storageClasses: 'storage classes',
-  csiDrivers: 'CSI drivers',
-  priorityClasses: 'priority classes',
-  ingressClasses: 'ingress classes',
-  runtimeClasses: 'runtime classes',
-  namespaces: 'namespaces',
-  quotas: 'quotas',
-  limitRanges: 'limit ranges',
-  virtualClusters: 'virtual clusters',
-} as const satisfies Partial<Record<keyof HostFacts, string>>
-
 /** The summary names the usable nodes if there are at most this many, because each one then matters. */
 const maxNamedNodes = 3
 
@@ -45,7 +34,7 @@ const kibibytesPerGibibyte = 1024 ** 2
  * Formats all facts as tables and lists. A kind of object that was not read is null, and is only named at the
  * end.
  */
-export function describeFacts(facts: HostFacts): string {
+export function describeFacts(facts: HostFacts, needed: NeededFacts): string {
   const { nodes, storageClasses, namespaces, quotas, limitRanges, virtualClusters } = facts
   const summary = summarizeFacts(facts)
   const limitRangeNames = limitRanges?.map(({ namespace, name }) => `${namespace}/${name}`)
@@ -58,10 +47,10 @@ export function describeFacts(facts: HostFacts): string {
     formatNames('Ingress classes', facts.ingressClasses),
     formatNames('Runtime classes', facts.runtimeClasses),
     formatNames('Namespaces', namespaces?.map(formatNamespace)),
-    formatTable('Quotas', quotas?.map(formatQuotaRow)),
-    formatNames('Limit ranges', limitRangeNames),
+    formatTable(addNamespaces('Quotas', facts.readNamespaces?.quotas), quotas?.map(formatQuotaRow)),
+    formatNames(addNamespaces('Limit ranges', facts.readNamespaces?.limitRanges), limitRangeNames),
     formatTable('Virtual clusters', virtualClusters?.map(formatVirtualClusterRow)),
-    describeUnreadKinds(facts),
+    formatUnreadFacts(facts, needed),
   ]
   return sections.filter((section) => section !== '').join('\n')
 }
@@ -194,10 +183,16 @@ function describeUnreadyPods({ pods }: RunningVirtualCluster): string {
   return descriptions.join(', ')
 }
 
-export function describeUnreadKinds(facts: HostFacts): string {
-  const kinds = Object.keys(kindTitles) as (keyof typeof kindTitles)[]
-  const unreadTitles = kinds.filter((kind) => facts[kind] === null).map((kind) => kindTitles[kind])
-  return unreadTitles.length === 0 ? '' : `Not read: ${unreadTitles.join(', ')}\n`
+/** Returns an empty text if everything was read and used. */
+export function formatUnreadFacts(facts: HostFacts, needed: NeededFacts): string {
+  const { lines, offer } = describeUnreadFacts(facts, needed)
+  const offerLines = offer ? [offer.text, `  ${offer.command}`] : []
+  return [...lines.map(toPrintableLine), ...offerLines].map((line) => `${line}\n`).join('')
+}
+
+/** "None" must not seem to hold for namespaces that were not read. */
+function addNamespaces(title: string, namespaces: readonly string[] = []): string {
+  return namespaces.length > 0 ? `${title} in ${toPrintableLine(namespaces.join(', '))}` : title
 }
 
 /** Formats a table without its empty columns. Returns an empty text if the objects were not read. */

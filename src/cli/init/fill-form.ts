@@ -78,7 +78,7 @@ export async function fillForm(
   choose('platform', input.platform)
   choose('mode', preset?.deploymentMode)
   choose('preset', preset?.id)
-  const facts = await loadHostFactsAndPrintSummary(io, input.cluster)
+  const facts = await loadHostFactsAndPrintSummary(io, input.cluster, [], { namespace: input.namespace })
   if (facts) perform({ type: 'edit', patch: buildAddHostFactsPatch(config, facts, Date.now()) })
   if (input.name !== undefined)
     perform({ type: 'name', name: parseField('--name', input.name, parseDns1035Label) })

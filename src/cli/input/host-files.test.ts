@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest'
 import { tryRun } from '../try-run.fixture.ts'
+import {
+  forbiddenHostOutput,
+  printForbidden,
+  printWizardTable,
+} from '../../core/cluster/host/outputs.fixture.ts'
 
 const nodes = `NAME       STATUS     ROLES           AGE   VERSION        ZONE
 cp         Ready      control-plane   5d    v1.32.8        room-a
@@ -27,7 +32,7 @@ const lint = (...args: readonly string[]) => tryRun(['lint', 'values.yaml', ...a
 
 test('facts replace what the options do not say', async () => {
   const { out, err } = await lint('--cluster', 'nodes.txt')
-  expect(out).toContain('warning antiaffinity-needs-nodes')
+  expect(out).toMatch(/warning antiaffinity-needs-nodes.*unless nodes are added/)
   expect(err).toContain(
     '2 can probably run the control plane of a virtual cluster: worker-a, worker-b. Others',
   )
@@ -132,4 +137,68 @@ test('diagnose names the node of a pod that is not ready', async () => {
   const { code, out } = await tryRun(args, { ...files, 'log.txt': log })
   expect(code).toBe(1)
   expect(out).toContain('a/two-0 is on the node worker-c, which is not ready.')
+})
+
+test.each(['lint empty.yaml', 'whatif -f empty.yaml', 'plan --from empty.yaml --to empty.yaml', 'init'])(
+  '"%s" accepts output in which everything is forbidden, and says so once',
+  async (line) => {
+    const host = forbiddenHostOutput + printWizardTable('virtualClusters') + printForbidden('pods')
+    const args = [...line.split(' '), '--namespace=shop', '--cluster=host.txt']
+    const { code, err } = await tryRun(args, { 'empty.yaml': '{}', 'host.txt': host })
+    expect([code, err.match(/Not read|forbidden| -n shop /g)]).toEqual([
+      0,
+      ['Not read', 'forbidden', ' -n shop '],
+    ])
+  },
+)
+
+test.each([
+  { about: 'is bound', claim: {}, code: 0 },
+  { about: 'is pending', claim: { PHASE: 'Pending' }, code: 1 },
+  { about: 'has another class', claim: { CLASS: 'other' }, code: 1 },
+  { about: 'is that of another replica', claim: { NAME: 'data-shop-1' }, code: 1 },
+])('without a storage class, lint gives $code if the claim $about', async ({ claim, code }) => {
+  const shop = { NAMESPACE: 'shop', RELEASE: 'shop' }
+  const table = printWizardTable(
+    'virtualClusters',
+    { ...shop, KIND: 'StatefulSet', NAME: 'shop', CHART: 'vcluster-0.36.1' },
+    {
+      ...shop,
+      KIND: 'PersistentVolumeClaim',
+      NAME: 'data-shop-0',
+      PHASE: 'Bound',
+      CLASS: 'manual',
+      ...claim,
+    },
+  )
+  const result = await tryRun(['lint', 'a.yaml', '--name=shop', '--namespace=shop', '--cluster=host.txt'], {
+    'a.yaml': 'controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass: manual } } } }',
+    'host.txt': `kubectl get sc\nNo resources found\n${table}`,
+  })
+  expect(result.code).toBe(code)
+})
+
+test('large nodes without zone labels are neither too few nor too small', async () => {
+  const rows = ['a', 'b', 'c'].map((NAME) => ({
+    KIND: 'Node',
+    NAME,
+    READY: 'True',
+    CPU: '64',
+    MEMORY: '256Gi',
+  }))
+  const { out: zoned } = await tryRun(['init', '--cluster=zones.txt'], {
+    'zones.txt': printWizardTable('host', ...rows.map((row) => ({ ...row, ZONE: row.NAME }))),
+  })
+  const more = { 'a.yaml': zoned, 'host.txt': printWizardTable('host', ...rows) }
+  expect((await tryRun(['cluster', 'host.txt', '-f', 'a.yaml'], more)).out).toMatch(/yes +3 worker nodes/)
+})
+
+test('a node that is only too small leads to the request', async () => {
+  const host = printWizardTable('host', { KIND: 'Node', NAME: 'a', READY: 'True', MEMORY: '4Gi' })
+  const large = 'controlPlane:\n  statefulSet:\n    resources:\n      requests:\n        memory: 5Gi\n'
+  const { out } = await tryRun(['lint', 'a.yaml', '--cluster=host.txt'], {
+    'a.yaml': large,
+    'host.txt': host,
+  })
+  expect(out).toMatch(/a.yaml:5:\d+ error no-node-fits/)
 })

@@ -228,7 +228,10 @@ async function diagnoseWithHostFacts(
   const hostFactFiles = request.cluster
   // Standard input (`-`) can be read only once. The loader rejects it if another input uses it too.
   const otherInputs = [request.text, ...(request.file ?? [])]
-  const hostFacts = await loadHostFactsAndPrintSummary(io, hostFactFiles, otherInputs)
+  const hostFacts = await loadHostFactsAndPrintSummary(io, hostFactFiles, otherInputs, {
+    namespace: request.namespace,
+    needsVirtualClusters: true,
+  })
   const diagnosis = diagnoseInput(input, await loadDiagnosisReferenceData())
   if (diagnosis.kind === 'too-long') throw new UsageError(diagnosis.message)
 

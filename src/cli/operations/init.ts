@@ -14,7 +14,6 @@ import type { InitInput } from '../init/options.ts'
 import { warnIfVersionUnverified } from '../input/built-in-charts.ts'
 import { toPrintableLine } from '../safe-text.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
-import { describeUnreadKinds } from '../cluster/describe-facts.ts'
 
 /**
  * The work behind `init`, shared by the command, the library and the MCP server.
@@ -41,7 +40,7 @@ export function runInit(input: InitInput, callerIo: OperationIo): Promise<NewVal
       }))
     const valuesToFill = view.valuesToFill.map(({ path, help }) => ({ path, help }))
     const lines = [
-      ...describeUnreadFacts(config, view, input),
+      ...describeAssumptions(config, view, input),
       ...notes.map((note) => `size: ${note}`),
       ...findings
         .filter(({ rule }) => rule !== 'value-to-fill-in')
@@ -58,15 +57,14 @@ export function runInit(input: InitInput, callerIo: OperationIo): Promise<NewVal
   })
 }
 
-/** Says what `--cluster` did not show, and what the values therefore assume. */
-function describeUnreadFacts(
+/** Says what the values assume because `--cluster` did not show it. */
+function describeAssumptions(
   { host, chart }: Config,
   view: DerivedView,
   input: InitInput,
 ): readonly string[] {
   if (!host) return []
-  // A new file does not depend on the virtual clusters that run already.
-  const lines = [describeUnreadKinds({ ...host, virtualClusters: [] }).trim()]
+  const lines: string[] = []
   const { location, storageClass } = readClusterDataVolumes(findClusterComponentsInView(chart, view))
   if (!host.storageClasses && location.kind === 'claims') {
     const className = storageClass === '' ? 'a default storage class' : `the storage class ${storageClass}`
@@ -75,5 +73,5 @@ function describeUnreadFacts(
   }
   if (!host.nodes)
     lines.push('assumed: there are enough nodes for the replicas, because the nodes were not read.')
-  return lines.filter((line) => line !== '')
+  return lines
 }

@@ -67,7 +67,7 @@ async function lintReleases(input: LintInput, callerIo: ReadingIo): Promise<Lint
  * @throws UsageError
  */
 export async function prepareLint(input: LintInput, io: ReadingIo): Promise<LintRequest> {
-  const loadHostFacts = input.loadHostFacts ?? createHostFactsLoader(io)
+  const loadHostFacts = input.loadHostFacts ?? createHostFactsLoader(io, { namespace: input.namespace })
   // The loader also gets the values files, to check that facts and values do not both come from standard
   // input.
   const valuesInputs = input.file ?? input.paths

@@ -74,7 +74,10 @@ async function chooseAndRunSimulation(
   const teamFile = await loadTeamFile(io, input, firstValuesFile)
   const options = addTeamDefaults(input, 'whatif', teamFile)
   const { cluster: hostFactFiles, file: valuesFiles } = options
-  const hostFacts = await loadHostFactsAndPrintSummary(io, hostFactFiles, valuesFiles)
+  const hostFacts = await loadHostFactsAndPrintSummary(io, hostFactFiles, valuesFiles, {
+    namespace: options.namespace,
+    needsVirtualClusters: !valuesFiles,
+  })
   if (!valuesFiles && hostFacts?.virtualClusters?.length) {
     return { ok: true, kind: 'running', report: buildRunningClustersReport(hostFacts, options) }
   }

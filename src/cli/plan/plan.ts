@@ -109,7 +109,9 @@ async function printNextUpgrades(
     )
   }
   assertChartVersionSupported(options.fromChart)
-  const hostFacts = await loadHostFactsAndPrintSummary(io, options.cluster, inputPaths)
+  const hostFacts = await loadHostFactsAndPrintSummary(io, options.cluster, inputPaths, {
+    needsVirtualClusters: true,
+  })
   // The host facts are null if the user collected them from a virtual cluster by mistake. A message has then
   // been printed.
   const hasNothingToReport = !hostFacts && inputPaths.length === 0

@@ -68,7 +68,9 @@ async function loadSharedConfig(
 ): Promise<Config> {
   const release = resolveRelease(options, runningSide, newSide)
   const valuesFiles = [...(options.from ?? []), ...(options.to ?? [])]
-  const hostFacts = await loadHostFactsAndPrintSummary(io, options.cluster, valuesFiles)
+  const hostFacts = await loadHostFactsAndPrintSummary(io, options.cluster, valuesFiles, {
+    namespace: release.namespace,
+  })
   // `cluster` is what the user states about the host cluster, and `host` is what kubectl has reported.
   const { cluster, host = null } = buildConfigWithoutValues(
     { ...options, upgrade: true },

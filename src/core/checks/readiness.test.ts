@@ -89,8 +89,13 @@ test.each<[string, ConfigPatch, Partial<Readiness>]>([
   ],
   ['a read without node sizes', { host: hostOf(nodes, classes, fast) }, { state: 'unchecked' }],
   [
-    'a read with all that is needed',
+    'a read without quotas',
     { host: { ...hostOf(nodes, classes, fast), nodes: [buildExampleNode()] } },
+    { state: 'unchecked' },
+  ],
+  [
+    'a read with all that is needed',
+    { host: { ...hostOf(nodes, classes, fast), nodes: [buildExampleNode()], quotas: [], limitRanges: [] } },
     { state: 'ready', tone: 'ok' },
   ],
 ])('the status of %s', (_, patch, expected) => {

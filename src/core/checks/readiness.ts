@@ -6,6 +6,7 @@ import type { RuleId } from './engine/rule-ids.ts'
 import type { Finding } from './engine/rule.ts'
 import { isBeyondOurEngine } from '../text/go/helm-error.ts'
 import { isCheckConfirmed } from '../cluster/assumptions/confirm.ts'
+import { isReadInNamespace, limitListIds } from '../cluster/topology/resources/read-namespaces.ts'
 
 // Sums up a configuration in a few words, such as "Ready" or "2 warnings", so that all parts of the page show
 // the same.
@@ -262,7 +263,9 @@ function summariseHostChecks(view: DerivedView, config: Config): ReadinessSummar
     return needsConfirmation && !isCheckConfirmed(config, id)
   })
   const hasUnansweredQuestions = view.openQuestions.length > 0
-  const hasUncheckedLimits = view.findings.some(({ rule }) => rule === 'namespace-limits-not-checked')
+  const hasUncheckedLimits =
+    limitListIds.some((id) => !isReadInNamespace(config.host, id, config.release.namespace)) ||
+    view.findings.some(({ rule }) => rule === 'namespace-limits-not-checked')
   if (hasUnansweredQuestions || hasUnconfirmedCheck || hasUncheckedLimits) return uncheckedSummary
   return { state: 'ready', tone: 'ok', title: t`Ready` }
 }

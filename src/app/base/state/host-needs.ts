@@ -21,7 +21,7 @@ export function findLargestReplicaCountInValues(effectiveValues: JsonObject): nu
 
 /** Returns a text such as `3 worker nodes, each with …`. It is empty until the chart is rendered. */
 export function describeWorkerNodes({ hostCheckResults }: DerivedView): string {
-  return hostCheckResults.find(({ requiredObject }) => requiredObject.kind === 'WorkerNodes')?.title ?? ''
+  return hostCheckResults.find(isAboutNodeSize)?.title ?? ''
 }
 
 /** Returns the storage class of the backing store's volume, or null if the store needs no volume. */
@@ -44,4 +44,9 @@ function isStoreEnabled(effectiveValues: JsonObject, storePath: string): boolean
 function listStatefulSetPaths(effectiveValues: JsonObject): readonly string[] {
   const hasEtcd = isStoreEnabled(effectiveValues, 'etcd.deploy')
   return hasEtcd ? [controlPlaneStatefulSetPath, etcdStatefulSetPath] : [controlPlaneStatefulSetPath]
+}
+
+/** Pasted output shows how large the nodes are, but not how much of them is free. */
+export function isAboutNodeSize({ requiredObject }: DerivedView['hostCheckResults'][number]): boolean {
+  return requiredObject.kind === 'WorkerNodes'
 }

@@ -47,12 +47,13 @@ export function buildHostFacts(
     ingressClasses,
     runtimeClasses: listFacts('RuntimeClass', getName),
     namespaces,
-    quotas: listFacts('ResourceQuota', ({ namespace, name, hard, used, scopes }) => ({
+    quotas: listFacts('ResourceQuota', ({ namespace, name, hard, used, scopes, showsScopes }) => ({
       namespace,
       name,
       hard,
       used,
       ...(scopes && { scopes }),
+      ...(!showsScopes && { areScopesUnread: true as const }),
     })),
     limitRanges: listFacts('LimitRange', ({ namespace, name, limits = null }) => ({
       namespace,

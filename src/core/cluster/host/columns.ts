@@ -67,8 +67,22 @@ export const virtualClusterKindsArgument = 'statefulsets,deployments,pods,persis
  */
 const optionalColumns = new Set(['NODEPOOL', 'KARPENTER', 'SCOPES', 'SELECTOR'])
 
-/** Checks whether a table has all required columns of one of the two commands. */
-export const hasColumns = (
-  columns: ReadonlySet<string>,
-  commandColumns: typeof hostColumns | typeof virtualClusterColumns,
-): boolean => Object.keys(commandColumns).every((name) => columns.has(name) || optionalColumns.has(name))
+const { KIND, NAMESPACE, NAME, QUOTA, USED, SCOPES, SELECTOR, LIMITS } = hostColumns
+
+export const columnsByWizardTable = {
+  host: hostColumns,
+  virtualClusters: virtualClusterColumns,
+  namespaceLimits: { KIND, NAMESPACE, NAME, QUOTA, USED, SCOPES, SELECTOR, LIMITS },
+} as const
+
+export type WizardTableId = keyof typeof columnsByWizardTable
+
+/** Finds the command of the wizard whose required columns a table has. */
+export function identifyWizardTable(columns: ReadonlySet<string>): WizardTableId | null {
+  const hasColumnsOf = (id: WizardTableId): boolean =>
+    Object.keys(columnsByWizardTable[id]).every((name) => columns.has(name) || optionalColumns.has(name))
+  if (hasColumnsOf('virtualClusters')) return 'virtualClusters'
+  // A host table that has lost its last column still has all those for one namespace.
+  const id = columns.has('ZONE') ? 'host' : 'namespaceLimits'
+  return hasColumnsOf(id) ? id : null
+}

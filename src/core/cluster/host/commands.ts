@@ -1,5 +1,7 @@
 import { shellQuote } from '../../text/shell/command.ts'
+import { namespacePattern } from './read-line.ts'
 import {
+  columnsByWizardTable,
   hostColumns,
   hostKindsArgument,
   virtualClusterColumns,
@@ -32,6 +34,21 @@ export const hostFactCommands = {
     formatColumnsOption(virtualClusterColumns),
   ),
 } as const
+
+/**
+ * Reads the limits of one namespace. Every namespace has a service account, so the last rows name the
+ * namespace even if it has no limits, and tell that apart from a list that is forbidden or cut off.
+ */
+export function buildNamespaceLimitsCommand(namespace = ''): ReadOnlyKubectlCommand {
+  return buildReadOnlyCommand(
+    'get',
+    'resourcequotas,limitranges,serviceaccounts',
+    '-n',
+    namespacePattern.test(namespace) ? namespace : 'NAMESPACE',
+    '-o',
+    formatColumnsOption(columnsByWizardTable.namespaceLimits),
+  )
+}
 
 /**
  * Adds `--context` to a command. The name of a context can contain any character, such as `$`, so it is put

@@ -27,7 +27,42 @@ export interface HostFacts {
   readonly quotas: readonly HostQuota[] | null
   readonly limitRanges: readonly HostLimitRange[] | null
   readonly virtualClusters: readonly RunningVirtualCluster[] | null
+  /** For a list that was not read in the whole cluster, the namespaces in which it was. */
+  readonly readNamespaces?: { readonly [Id in LimitListId]?: readonly string[] | undefined } | undefined
+  /** The lists that the user may not see. */
+  readonly forbidden?: readonly HostListId[] | undefined
+  /** The parts of the latest output that gave no facts. */
+  readonly unused?: readonly UnusedOutput[] | undefined
   readonly reading?: HostReadRecord | undefined
+}
+
+export const hostListIds = [
+  'nodes',
+  'storageClasses',
+  'csiDrivers',
+  'priorityClasses',
+  'ingressClasses',
+  'runtimeClasses',
+  'namespaces',
+  'quotas',
+  'limitRanges',
+  'virtualClusters',
+] as const
+export type HostListId = (typeof hostListIds)[number]
+export type LimitListId = 'quotas' | 'limitRanges'
+
+export type UnusedReason =
+  | 'damaged'
+  | 'no-heading'
+  | 'no-rows'
+  | 'no-namespace'
+  | 'described'
+  | 'unknown'
+  | 'failed'
+
+export interface UnusedOutput {
+  readonly reason: UnusedReason
+  readonly list: HostListId | null
 }
 
 /** Records when the page read the facts, and which form fields it filled in from them. */
@@ -105,6 +140,8 @@ export interface HostQuota {
   readonly used: ResourceAmounts
   /** The quota counts only what matches these scopes, such as `BestEffort`. Missing if none was read. */
   readonly scopes?: readonly string[] | undefined
+  /** It comes from kubectl's own table, which never shows scopes. */
+  readonly areScopesUnread?: true | undefined
 }
 
 export interface HostLimitRange {

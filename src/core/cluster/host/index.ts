@@ -11,7 +11,9 @@ export {
   hasAutomaticNodeProvisioning,
 } from './host-cluster.ts'
 export { describeUnreadyPods } from './unready-pods.ts'
-export { explainMissingFacts, parseKubectlOutput } from './read-host.ts'
+export { explainMissingFacts, type ParsedHostOutput, parseKubectlOutput } from './read-host.ts'
 export { type RunningClusterHealth, predictHealthAfterNodeFailure } from './running-outcomes.ts'
 export { platformTitles } from './platform-titles.ts'
 export { mergeHostFacts } from './update-facts.ts'
+export { describeUnreadFacts, type NeededFacts } from './unread-facts.ts'
+export { hostListIds } from './host-facts.ts'

@@ -1,16 +1,13 @@
 import { normalizeObjectKind } from '../../text/tables/kinds.ts'
+import type { HostListId } from './host-facts.ts'
 
 // The kinds of Kubernetes objects that the wizard reads from the output of kubectl to learn about the host
 // cluster.
 
-const namespacedKinds = [
-  'ResourceQuota',
-  'LimitRange',
-  'StatefulSet',
-  'Deployment',
-  'Pod',
-  'PersistentVolumeClaim',
-] as const
+export const limitKinds = ['ResourceQuota', 'LimitRange'] as const
+export type LimitKind = (typeof limitKinds)[number]
+
+const namespacedKinds = [...limitKinds, 'StatefulSet', 'Deployment', 'Pod', 'PersistentVolumeClaim'] as const
 
 const hostObjectKinds = [
   'Node',
@@ -46,3 +43,22 @@ export function isHostKind(word: string): word is HostKind {
 export function isNamespacedKind(kind: HostKind): boolean {
   return namespacedKinds.some((namespacedKind) => namespacedKind === kind)
 }
+
+export const isLimitKind = (kind: string): kind is LimitKind =>
+  limitKinds.some((limitKind) => limitKind === kind)
+
+export const listIdsByKind = {
+  Node: 'nodes',
+  StorageClass: 'storageClasses',
+  CSIDriver: 'csiDrivers',
+  PriorityClass: 'priorityClasses',
+  IngressClass: 'ingressClasses',
+  RuntimeClass: 'runtimeClasses',
+  Namespace: 'namespaces',
+  ResourceQuota: 'quotas',
+  LimitRange: 'limitRanges',
+  StatefulSet: 'virtualClusters',
+  Deployment: 'virtualClusters',
+  Pod: 'virtualClusters',
+  PersistentVolumeClaim: 'virtualClusters',
+} as const satisfies Record<HostKind, HostListId>

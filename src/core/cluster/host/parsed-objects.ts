@@ -41,7 +41,7 @@ interface DetailsByKind {
     /** The enforced Pod Security level, such as `baseline`. */
     readonly enforce?: OptionalText
   }
-  readonly ResourceQuota: Pick<HostQuota, 'hard' | 'used' | 'scopes'>
+  readonly ResourceQuota: Pick<HostQuota, 'hard' | 'used' | 'scopes'> & { readonly showsScopes?: true }
   readonly LimitRange: { readonly limits?: readonly LimitRangeItem[] | undefined }
   readonly StatefulSet: WorkloadDetails
   readonly Deployment: WorkloadDetails
@@ -96,12 +96,6 @@ export type ParsedHostObject<Kind extends ParsedObjectKind = ParsedObjectKind> =
 /** Collects the objects of all outputs in a pasted text. */
 export class ParsedObjectStore {
   readonly #objectsByKind = new Map<ParsedObjectKind, Map<string, ParsedHostObject>>()
-  #objectCount = 0
-
-  /** The number of distinct objects of all kinds. */
-  get size(): number {
-    return this.#objectCount
-  }
 
   /**
    * Adds an object. If an earlier output had the same object, the fields that the new output shows replace
@@ -112,7 +106,6 @@ export class ParsedObjectStore {
     this.#objectsByKind.set(object.kind, objectsById)
     const id = `${object.namespace}/${object.name}`
     const earlierObject = objectsById.get(id)
-    if (!earlierObject) this.#objectCount++
     const shownFields = Object.fromEntries(Object.entries(object).filter(([, value]) => value !== undefined))
     objectsById.set(id, { ...earlierObject, ...shownFields } as ParsedHostObject)
   }

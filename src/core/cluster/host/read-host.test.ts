@@ -109,7 +109,10 @@ test.each([
 )
 
 test('a command for one namespace proves nothing about others', () =>
-  expect(factsIn('kubectl get resourcequota -n a\nNo resources found in a namespace.').quotas).toBeNull())
+  expect(factsIn('kubectl get resourcequota -n a\nNo resources found in a namespace.')).toMatchObject({
+    quotas: [],
+    readNamespaces: { quotas: ['a'] },
+  }))
 
 test('a kind that the user may not list is not known, whatever the command', () => {
   const text = `$ kubectl get no,sc\n${nodeTable('node/a   Ready    <none>          5d    v1.34.0')}

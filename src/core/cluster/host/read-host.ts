@@ -1,17 +1,12 @@
 import { t } from '../../../i18n/index.ts'
-import { fromYaml } from '../../text/go/read-yaml.ts'
-import { HelmError } from '../../text/go/helm-error.ts'
-import { isObject, type Json, type JsonObject, parseJson } from '../../text/json.ts'
-import { read } from '../../text/values/tree.ts'
-import { hasColumns, hostColumns, hostKindsArgument, virtualClusterColumns } from './columns.ts'
 import { buildHostFacts } from './build-host-facts.ts'
-import { type ParsedHostObject, ParsedObjectStore } from './parsed-objects.ts'
-import type { HostFacts } from './host-facts.ts'
-import { findHostKind, type HostKind, isNamespacedKind } from './kinds.ts'
-import { readHostObject } from './read-object.ts'
-import { createRowReader } from './read-row.ts'
-import { type CellsByColumn, readTable, type PrintedTable, isKubectlTableHeading } from './read-table.ts'
-import { readTableRow } from './read-table-row.ts'
+import { Evidence } from './collect-evidence.ts'
+import { ParsedObjectStore } from './parsed-objects.ts'
+import { type HostFacts, hostListIds, type LimitListId } from './host-facts.ts'
+import { type HostKind, isLimitKind, type LimitKind, limitKinds, listIdsByKind } from './kinds.ts'
+import { startsDescription } from './read-line.ts'
+import { readDocumentListing, readTableListing } from './read-listing.ts'
+import { readTable } from './read-table.ts'
 import { splitOutputs, type OutputPart } from './split-outputs.ts'
 import { findCutWidth } from './repair-wrapped-tables.ts'
 import { getYamlErrorReason, readValues } from '../../text/values/yaml.ts'
@@ -25,24 +20,15 @@ import { getYamlErrorReason, readValues } from '../../text/values/yaml.ts'
 // A kind is "complete" if the text is known to list all of its objects. Only then does finding no object mean
 // that none exists.
 
-type HostReadResult =
-  | { readonly ok: true; readonly facts: HostFacts }
-  | { readonly ok: false; readonly message: string }
-
-/** What the parts of the pasted text have shown so far. */
-interface ParsingState {
-  readonly objects: ParsedObjectStore
-  /**
-   * The kinds that are complete so far. The made-up kind `VirtualCluster` stands for the rows of the virtual
-   * cluster table.
-   */
-  readonly completeKinds: Set<HostKind | 'VirtualCluster'>
-  /** The kinds that the user may not list. */
-  readonly forbiddenKinds: Set<HostKind>
-  hasHostTable: boolean
+export interface ParsedHostOutput {
+  readonly facts: HostFacts
+  /** Whether the text has any facts, or else a known table, whose lists may be forbidden or unusable. */
+  readonly isRecognised: boolean
 }
 
-type LinePart = Extract<OutputPart, { kind: 'line' }>
+type HostReadResult =
+  | ({ readonly ok: true } & ParsedHostOutput)
+  | { readonly ok: false; readonly message: string }
 
 /** Limits of the text, far above the output for 500 nodes. docs/limits.md lists them. */
 const limits = { length: 16 * 1024 * 1024, lines: 500_000, objects: 20_000 } as const
@@ -63,35 +49,35 @@ export function parseKubectlOutput(text: string): HostReadResult {
   const hasTooManyLines = text.split(lineBreakPattern, limits.lines + 1).length > limits.lines
   if (hasTooManyLines) return { ok: false, message: t`The output has more than ${limits.lines} lines.` }
 
-  const state = parseOutputParts(splitOutputs(text))
-  if (!state) return { ok: false, message: t`The output has more than ${limits.objects} objects.` }
-  return { ok: true, facts: buildHostFacts(state.objects, decideCompleteKinds(state)) }
+  const evidence = collectEvidence(splitOutputs(text))
+  if (!evidence) return { ok: false, message: t`The output has more than ${limits.objects} objects.` }
+  const facts = concludeFacts(evidence)
+  return { ok: true, facts, isRecognised: evidence.hasKnownTable || hostListIds.some((id) => facts[id]) }
 }
 
 /** Parses the tables, JSON, YAML and single lines of the text. Returns null if they have too many objects. */
-function parseOutputParts(parts: readonly OutputPart[]): ParsingState | null {
+function collectEvidence(parts: readonly OutputPart[]): Evidence | null {
   // A narrow window may have cut the lines of all tables after the same number of characters.
   const tableParts = parts.filter((part) => part.kind === 'table')
   const cutLineWidth = findCutWidth(tableParts.map(({ lines }) => lines))
-  const state: ParsingState = {
-    objects: new ParsedObjectStore(),
-    completeKinds: new Set(),
-    forbiddenKinds: new Set(),
-    hasHostTable: false,
-  }
+  const evidence = new Evidence()
+  const objectIds = new Set<string>()
   for (const part of parts) {
     if (part.kind === 'line') {
-      recordKindCompleteness(state, part)
-    } else if (part.kind === 'table') {
-      if (hasTooManyRows(part)) return null
-      addTable(state, readTable(part.lines, cutLineWidth))
-    } else {
-      const document = part.kind === 'json' ? (parseJson(part.text) ?? null) : parseYamlOrNull(part.text)
-      addDocument(state, document)
+      evidence.addLine(part.text)
+      continue
     }
-    if (state.objects.size > limits.objects) return null
+    const isTable = part.kind === 'table'
+    if (isTable && hasTooManyRows(part)) return null
+    const listing = isTable
+      ? readTableListing(readTable(part.lines, cutLineWidth))
+      : readDocumentListing(part.kind, part.text)
+    if (isTable) evidence.addTable(listing)
+    else evidence.addDocument(listing)
+    for (const { kind, namespace, name } of listing.objects) objectIds.add(`${kind}/${namespace}/${name}`)
+    if (objectIds.size > limits.objects) return null
   }
-  return state
+  return evidence
 }
 
 function hasTooManyRows({ lines, linesPerRow }: Extract<OutputPart, { kind: 'table' }>): boolean {
@@ -99,123 +85,74 @@ function hasTooManyRows({ lines, linesPerRow }: Extract<OutputPart, { kind: 'tab
   return lines.length > maxRowCountWithHeader * linesPerRow
 }
 
-/** Every cluster has objects of these kinds. If the output lacks one of them, the user lacks permissions. */
-const alwaysPresentKinds = ['Node', 'PriorityClass', 'Namespace'] as const
-
-/** Returns the kinds that are complete, once the whole text is parsed. */
-function decideCompleteKinds(state: ParsingState): ReadonlySet<HostKind | 'VirtualCluster'> {
-  const kinds = new Set(state.completeKinds)
-  // The command of the host table asks for many kinds. All of them are complete, unless the user lacks
-  // permissions.
-  const hasEnoughPermissions = alwaysPresentKinds.every((kind) => state.objects.has(kind))
-  if (state.hasHostTable && hasEnoughPermissions) {
-    for (const kind of parseKindsArgument(hostKindsArgument)) kinds.add(kind)
+function concludeFacts(evidence: Evidence): HostFacts {
+  const objects = storeUsableObjects(evidence)
+  const completeKinds = findCompleteKinds(evidence)
+  const readNamespaces: { [Id in LimitListId]?: readonly string[] } = {}
+  for (const kind of limitKinds) {
+    if (completeKinds.has(kind)) continue
+    const namespaces = listCompleteNamespaces(evidence, objects, kind)
+    if (namespaces.length === 0 && !objects.has(kind)) continue
+    completeKinds.add(kind)
+    readNamespaces[listIdsByKind[kind]] = namespaces
   }
-  for (const kind of state.forbiddenKinds) kinds.delete(kind)
-  return kinds
-}
-
-/** Returns `Node` and `Pod` for `nodes,pods`. Kinds from which we read no host facts are left out. */
-function parseKindsArgument(kindsArgument: string): readonly HostKind[] {
-  return kindsArgument
-    .split(',')
-    .map((word) => findHostKind(word))
-    .filter((kind) => kind !== null)
-}
-
-/** Matches `(Forbidden): nodes` in an error of kubectl. */
-const forbiddenErrorPattern = /\(Forbidden\): (?<kind>\w+)/
-
-/** Records what a command or an error message says about the completeness of the output. */
-function recordKindCompleteness(state: ParsingState, line: LinePart): void {
-  for (const kind of findCompletelyListedKinds(line)) state.completeKinds.add(kind)
-  const forbiddenKind = findHostKind(forbiddenErrorPattern.exec(line.text)?.groups?.['kind'] ?? '')
-  if (forbiddenKind) state.forbiddenKinds.add(forbiddenKind)
-}
-
-/** Splits `kubectl --context=a get nodes,pods -A` into the kinds `nodes,pods` and the options ` -A`. */
-const kubectlGetPattern =
-  /(?:^|\s)(?:kubectl|oc|k)(?: --?[\w-]+(?:=\S+)?)* get (?<kinds>[\w.,]+)(?<options>.*)$/
-/**
- * Matches what may hide some objects: a name after the kinds, a selector such as ` -l`, a pipe or a
- * redirection.
- */
-const filteringOptionPattern = /^\s+[a-z]|\s(?:-l|--selector|--field-selector)\b|[|>]/
-const allNamespacesOptionPattern = /\s(?:-A|--all-namespaces)\b/
-
-/**
- * Returns the kinds that a `kubectl get` line makes complete. That can happen in two ways:
- * - kubectl answers "No resources found".
- * - kubectl was asked for several kinds, as in `get nodes,storageclasses`. It then prints no table for a kind
- *   without objects.
- */
-function findCompletelyListedKinds({ text, nextLine }: LinePart): readonly HostKind[] {
-  const { kinds: kindsArgument = '', options = '' } = kubectlGetPattern.exec(text)?.groups ?? {}
-  if (filteringOptionPattern.test(options)) return []
-  const isResultEmpty = nextLine.startsWith('No resources found')
-  const hasTablesOfSeveralKinds = kindsArgument.includes(',') && isKubectlTableHeading(nextLine)
-  if (!isResultEmpty && !hasTablesOfSeveralKinds) return []
-  const hasAllNamespaces = allNamespacesOptionPattern.test(options)
-  return parseKindsArgument(kindsArgument).filter((kind) => hasAllNamespaces || !isNamespacedKind(kind))
+  const forbidden = [...new Set(evidence.forbiddenLists.map(({ kind }) => listIdsByKind[kind]))]
+  const unused = [...evidence.unusedOutputsById.values()]
+  return {
+    ...buildHostFacts(objects, completeKinds),
+    ...(Object.keys(readNamespaces).length > 0 && { readNamespaces }),
+    ...(forbidden.length > 0 && { forbidden }),
+    ...(unused.length > 0 && { unused }),
+  }
 }
 
 /**
- * Adds the objects of the host table, of the virtual cluster table, or of a default table of kubectl or Helm.
+ * With a damaged row, the other nodes or classes of a wizard table would pass for all that exist. A quota or
+ * a virtual cluster counts by itself.
  */
-function addTable(state: ParsingState, { columns, rows }: PrintedTable): void {
-  const isHostTable = hasColumns(columns, hostColumns)
-  const isVirtualClusterTable = hasColumns(columns, virtualClusterColumns)
-  if (isHostTable) state.hasHostTable = true
-  if (isVirtualClusterTable) state.completeKinds.add('VirtualCluster')
-
-  if (isVirtualClusterTable || isHostTable) {
-    const convertRowToJson = createRowReader(isVirtualClusterTable ? virtualClusterColumns : hostColumns)
-    addRows(state, rows, (row) => readHostObject(convertRowToJson(row)))
-    return
+function storeUsableObjects({ listings, damagedRows }: Evidence): ParsedObjectStore {
+  const damagedKinds = new Set<string>(damagedRows.map(({ kind }) => kind))
+  const store = new ParsedObjectStore()
+  for (const { objects, wizardTable } of listings) {
+    for (const object of objects) {
+      if (wizardTable !== 'host' || isLimitKind(object.kind) || !damagedKinds.has(object.kind))
+        store.add(object)
+    }
   }
-  // The wizard's two tables start with the column KIND. If some of their other columns are missing, the
-  // window has cut the lines, and the table is ignored.
-  const isCutWizardTable = columns.has('KIND')
-  if (!isCutWizardTable) addRows(state, rows, (row) => readTableRow(row, columns))
+  return store
 }
 
-function addRows(
-  state: ParsingState,
-  rows: Iterable<CellsByColumn>,
-  readRow: (row: CellsByColumn) => ParsedHostObject | null,
-): void {
-  for (const row of rows) {
-    const object = readRow(row)
-    if (object) state.objects.add(object)
-    // A text with too many objects is rejected, so the remaining rows need not be read.
-    if (state.objects.size > limits.objects) return
+/** The made-up kind `VirtualCluster` stands for the rows of the virtual cluster table. */
+function findCompleteKinds(evidence: Evidence): Set<HostKind | 'VirtualCluster'> {
+  const { claims, forbiddenLists, damagedRows, listings } = evidence
+  const failedKinds = new Set([...forbiddenLists, ...damagedRows].map(({ kind }) => kind))
+  // With `> FILE`, the errors are lost, and only the headings show that the user may list nothing.
+  const hasOnlyHeadings =
+    listings.some(({ unusedReason }) => unusedReason === 'no-rows') &&
+    listings.every(({ wizardTable, objects }) => wizardTable !== 'virtualClusters' || objects.length === 0)
+  const completeKinds = new Set<HostKind | 'VirtualCluster'>()
+  for (const { kinds, namespace, isOfVirtualClusters } of claims.filter(({ isVoid }) => !isVoid)) {
+    const readKinds = kinds.filter((kind) => !failedKinds.has(kind))
+    for (const kind of readKinds) if (namespace === null || !isLimitKind(kind)) completeKinds.add(kind)
+    if (isOfVirtualClusters && readKinds.length === kinds.length && !hasOnlyHeadings)
+      completeKinds.add('VirtualCluster')
   }
+  return completeKinds
 }
 
-/** Adds the objects in the parsed JSON or YAML of kubectl or helm. */
-function addDocument(state: ParsingState, document: Json): void {
-  for (const item of listDocumentItems(document)) {
-    const object = readHostObject(item)
-    if (object) state.objects.add(object)
+function listCompleteNamespaces(
+  { claims, forbiddenLists, damagedRows }: Evidence,
+  objects: ParsedObjectStore,
+  kind: LimitKind,
+): readonly string[] {
+  const validClaims = claims.filter(({ kinds, isVoid }) => !isVoid && kinds.includes(kind))
+  const namespaces = new Set(
+    [...validClaims, ...objects.list(kind)].flatMap(({ namespace }) => namespace ?? []),
+  )
+  for (const failure of [...forbiddenLists, ...damagedRows]) {
+    if (failure.kind === kind && failure.namespace !== null) namespaces.delete(failure.namespace)
   }
-}
-
-/** Returns no items if the text was cut, because half of a list proves nothing. */
-function listDocumentItems(document: Json): readonly JsonObject[] {
-  if (Array.isArray(document)) return document.filter(isObject)
-  if (!isObject(document)) return []
-  if (!('items' in document)) return [document]
-  // kubectl prints the kind of a list after its items, so a list without its kind was cut.
-  return 'kind' in document ? read.objectList(document, ['items']) : []
-}
-
-function parseYamlOrNull(text: string): Json {
-  try {
-    return fromYaml(text)
-  } catch (error) {
-    if (error instanceof HelmError) return null
-    throw error
-  }
+  return [...namespaces].toSorted()
 }
 
 /** Matches the errors that kubectl or the shell prints instead of objects. */
@@ -228,6 +165,8 @@ export function explainMissingFacts(text: string): string | null {
   for (const part of splitOutputs(text)) {
     if (part.kind === 'line' && kubectlErrorPattern.test(part.text))
       return t`kubectl could not read the cluster: ${part.text.slice(0, maxQuotedErrorLength)}`
+    // The lines of hyphens in a description are not YAML.
+    if (part.kind === 'line' && startsDescription(part.text)) return null
     const result = part.kind === 'yaml' ? readValues(part.text) : null
     if (result && !result.ok)
       return t`The YAML cannot be read at its line ${result.line}: ${getYamlErrorReason(result)}`

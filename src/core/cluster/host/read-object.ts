@@ -115,6 +115,7 @@ function readQuotaFields(quota: JsonObject): KindFields<'ResourceQuota'> {
   ].filter((scope) => typeof scope === 'string')
   return {
     ...(scopes.length > 0 && { scopes }),
+    showsScopes: true,
     hard: readResourceAmounts(quota, ['status', 'hard']),
     used: readResourceAmounts(quota, ['status', 'used']),
   }

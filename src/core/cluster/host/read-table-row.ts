@@ -16,7 +16,7 @@ const nameCellPattern = /^(?<unmarkedName>.*?)(?<defaultMark> ?\(default\))?$/
 /** Matches the Helm release in a selector such as `app=vcluster,release=team-a`. */
 const releaseLabelPattern = /release=(?<release>[^,]+)/
 /** Matches the used amount and the quota of a resource: `requests.cpu: 1/4`. */
-const quotaEntryPattern = /^(?<resource>[^:]+): (?<used>[^/]*)\/(?<hard>.*)$/
+const quotaEntryPattern = /^(?<resource>[^:]+): (?<used>[\w.+-]+)\/(?<hard>[\w.+-]+)$/
 /** Matches the word in a node's STATUS cell that says whether the node is ready. */
 const nodeReadinessPattern = /^(?:NotReady|Ready|Unknown)$/
 /** Matches the ROLES cell of a control plane node, such as `control-plane,etcd`. */
@@ -45,8 +45,10 @@ export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): 
         isDefault: defaultMark !== undefined,
         ...readStorageClassFields(row, columns),
       }
-    case 'ResourceQuota':
-      return { ...identity, kind, ...readQuotaFields(row) }
+    case 'ResourceQuota': {
+      const amounts = columns.has('LIMIT') ? readQuotaFields(row) : null
+      return amounts && { ...identity, kind, ...amounts }
+    }
     case 'StatefulSet':
     case 'Deployment':
       return { ...identity, kind, ...readWorkloadFields(row) }
@@ -160,17 +162,17 @@ function isZoneTruncated({ ZONE: zone = '', VERSION: version = '' }: CellsByColu
   return endsWithSeparator || lacksZoneLetter
 }
 
-/** Parses cells such as `requests.cpu: 1/4, pods: 9/40`, which give the used amount and the quota. */
+/** Parses the used amounts and quotas in `requests.cpu: 1/4, pods: 9/40`. Null for a damaged cell. */
 function readQuotaFields(row: CellsByColumn): {
   readonly hard: ResourceAmounts
   readonly used: ResourceAmounts
-} {
+} | null {
   const entries = [row['REQUEST'], row['LIMIT']].flatMap((cell) => cell?.split(', ') ?? [])
   const hardAmounts = new Map<string, string>()
   const usedAmounts = new Map<string, string>()
   for (const entry of entries) {
     const { resource, used = '', hard = '' } = quotaEntryPattern.exec(entry)?.groups ?? {}
-    if (resource === undefined) continue
+    if (resource === undefined) return null
     hardAmounts.set(resource, hard)
     usedAmounts.set(resource, used)
   }

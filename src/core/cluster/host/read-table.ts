@@ -4,7 +4,7 @@ import {
   readTableCells,
   readTableHeading,
 } from '../../text/tables/table.ts'
-import { joinWrappedLines } from './repair-wrapped-tables.ts'
+import { joinWrappedLines, startsWithKind } from './repair-wrapped-tables.ts'
 
 // Splits a table that kubectl or helm has printed into cells. The terminal may have wrapped or cut its lines.
 
@@ -14,8 +14,10 @@ export type CellsByColumn = Readonly<Record<string, string | undefined>>
 export interface PrintedTable {
   /** The titles of the columns that were read completely. */
   readonly columns: ReadonlySet<string>
-  /** Each row object is only built when it is needed, so that the caller can stop if there are too many. */
+  /** Each row object is only built when it is needed. */
   readonly rows: Iterable<CellsByColumn>
+  /** The rows of a wizard table with too few or too many cells. Only their first cells can be trusted. */
+  readonly brokenRows: Iterable<CellsByColumn>
 }
 
 /** A table whose lines are split into cells, but not checked yet. */
@@ -28,7 +30,7 @@ interface CellGrid {
 
 /** No output of kubectl has this many columns. */
 const maxColumnCount = 60
-const emptyTable: PrintedTable = { columns: new Set(), rows: [] }
+const emptyTable: PrintedTable = { columns: new Set(), rows: [], brokenRows: [] }
 const firstTitlePattern = /^\s*(?:KIND|NAMESPACE|NAME)(?:\s|$)/
 /** Matches what kubectl prints in a cell without a value, such as `<none>`. */
 const missingValuePattern = /^<(?:none|unset|unknown)>$/
@@ -42,9 +44,17 @@ export function readTable(lines: readonly string[], cutWidth: number): PrintedTa
   if (grid === null) return emptyTable
   // If the first column is KIND, each row starts with a kind such as `Node`. Wrapped lines are then always
   // joined correctly. In any other table, a part of a wrapped line may be left over.
-  const mayHaveBrokenRows = grid.titles[0] !== 'KIND'
-  if (mayHaveBrokenRows && hasBrokenRow(grid)) return emptyTable
-  return { columns: new Set(grid.titles), rows: iterateRows(grid) }
+  const { titles, rows } = grid
+  const columns = new Set(titles)
+  if (titles[0] !== 'KIND')
+    return hasBrokenRow(grid) ? emptyTable : { columns, rows: iterateRows(grid), brokenRows: [] }
+  const isWhole = (cells: readonly string[]): boolean =>
+    cells.length === titles.length && cells.at(-1)?.trim() !== ''
+  return {
+    columns,
+    rows: iterateRows({ ...grid, rows: rows.filter(isWhole) }),
+    brokenRows: iterateRows({ ...grid, rows: rows.filter((cells) => !isWhole(cells)) }),
+  }
 }
 
 /** Checks whether a line starts with KIND, NAMESPACE or NAME, and has no lower-case letters. */
@@ -58,9 +68,16 @@ function splitIntoCells(lines: readonly string[], cutWidth: number): CellGrid | 
   const heading = readTableHeading(headingLine)
   const { titles } = heading
   if (titles.length < 2 || titles.length > maxColumnCount) return null
-  const rowLines = bodyLines.filter((line) => hasSeparatorsOfHeading(line, headingLine))
+  const isWizardTable = titles[0] === 'KIND'
+  const rowLines = bodyLines.filter(
+    (line) => hasSeparatorsOfHeading(line, headingLine) || (isWizardTable && startsWithKind(line)),
+  )
   const cellSeparation = detectCellSeparation(rowLines, heading)
-  const rows = rowLines.map((line) => readTableCells(line, heading, cellSeparation))
+  const rows = rowLines.map((line) =>
+    isWizardTable && cellSeparation !== 'aligned'
+      ? splitOutsideBrackets(line)
+      : readTableCells(line, heading, cellSeparation),
+  )
   const grid = { titles, rows, minCellCount: countRequiredCells(headingLine, titles.length) }
 
   // A line as long as `cutWidth` was probably cut, perhaps in the middle of a word. We then drop the last
@@ -69,6 +86,17 @@ function splitIntoCells(lines: readonly string[], cutWidth: number): CellGrid | 
   const hasOriginalSpacing = cellSeparation === 'aligned'
   const hasCutLine = cutWidth > 0 && [headingLine, ...rowLines].some((line) => line.length === cutWidth)
   return hasOriginalSpacing && hasCutLine ? dropLastColumn(grid) : grid
+}
+
+/** A wizard table has no empty cells, and spaces only within cells such as `map[a:1 b:2]`. */
+function splitOutsideBrackets(line: string): readonly string[] {
+  const cells: string[] = []
+  let depth = 0
+  for (const word of line.trim().split(/\s+/)) {
+    cells.push(depth > 0 ? `${cells.pop()} ${word}` : word)
+    depth += word.split('[').length - word.split(']').length
+  }
+  return cells
 }
 
 /** Checks whether a line separates cells as the heading does: with tabs, or with several spaces. */

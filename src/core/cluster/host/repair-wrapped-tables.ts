@@ -1,9 +1,9 @@
 import { isRowAligned, readTableHeading } from '../../text/tables/table.ts'
-import { hasColumns, hostColumns, virtualClusterColumns } from './columns.ts'
+import { identifyWizardTable } from './columns.ts'
 import { isHostKind } from './kinds.ts'
 
 // Repairs kubectl tables that a narrow terminal has wrapped or cut. There are two sorts of tables:
-// - A "wizard table" is the output of one of the two `kubectl get -o custom-columns` commands that the wizard
+// - A "wizard table" is the output of one of the `kubectl get -o custom-columns` commands that the wizard
 //   asks the user to run. It is easy to repair, because each row begins with a kind, such as `Node`.
 // - A "default table" is the usual output of a command such as `kubectl get nodes`.
 //
@@ -98,12 +98,12 @@ function joinGroups(groups: readonly LineGroup[], terminalWidth: number): readon
 function isCompleteWizardTable([headerLine = '', ...rows]: readonly string[]): boolean {
   const header = readTableHeading(headerLine)
   const titles = new Set(header.titles)
-  const hasAllColumns = hasColumns(titles, hostColumns) || hasColumns(titles, virtualClusterColumns)
+  const hasAllColumns = identifyWizardTable(titles) !== null
   return hasAllColumns && rows.every((row) => isRowAligned(row, header))
 }
 
-/** Matches the last title of each of the two wizard tables. */
-const lastWizardTitlePattern = /(?:PARAMETERS|IMAGES)\s*$/
+/** Matches the last title of each wizard table. LIMITS is not the last in the one with ZONE. */
+const lastWizardTitlePattern = /(?:PARAMETERS|IMAGES|^(?!.*ZONE).*LIMITS)\s*$/
 
 /**
  * Counts the lines into which a terminal has wrapped the header of one of the wizard's tables. Returns 1 for
@@ -143,9 +143,9 @@ function isWizardHeader(line: string): boolean {
   return line.startsWith('KIND')
 }
 
-function startsWithKind(line: string): boolean {
+export function startsWithKind(line: string): boolean {
   const firstWord = /^\w*/.exec(line)?.[0] ?? ''
-  return isHostKind(firstWord)
+  return isHostKind(firstWord) || firstWord === 'ServiceAccount'
 }
 
 function hasUpperCase(line: string): boolean {

@@ -1,6 +1,7 @@
 import { createClosingFenceTest } from '../../text/paste/code-block.ts'
 import { normalizeOutputLine, splitLinesWithoutPasteMarks } from '../../text/paste/clean-output.ts'
 import { startsWithPrompt } from '../../text/paste/terminal.ts'
+import { readForbiddenList, readGetCommands, startsDescription } from './read-line.ts'
 import { isKubectlTableHeading } from './read-table.ts'
 import { countWrappedHeaderLines } from './repair-wrapped-tables.ts'
 
@@ -20,11 +21,6 @@ interface TablePart {
 interface LinePart {
   readonly kind: 'line'
   readonly text: string
-  /**
-   * The next line that is not blank, which may be the result of a command. It is empty if none follows
-   * closely.
-   */
-  readonly nextLine: string
 }
 
 interface ScannedPart {
@@ -57,8 +53,6 @@ const nonBreakingSpacePattern = /[\u00a0\u202f]/g
  * characters wide.
  */
 const maxHeaderLines = 24
-/** The result of a command follows it after two blank lines at most. */
-const maxLinesUntilResult = 3
 
 /** Separates the outputs in a copied text. */
 export function splitOutputs(text: string): readonly OutputPart[] {
@@ -132,8 +126,7 @@ function scanSingleLine(lines: readonly string[], startIndex: number): ScannedPa
   const text = normalizeOutputLine(lines[startIndex] ?? '')
   const endIndex = startIndex + 1
   if (isBlank(text)) return { part: null, endIndex }
-  const nextLine = lines.slice(endIndex, endIndex + maxLinesUntilResult).find((line) => !isBlank(line))
-  return { part: { kind: 'line', text, nextLine: normalizeOutputLine(nextLine ?? '') }, endIndex }
+  return { part: { kind: 'line', text }, endIndex }
 }
 
 /**
@@ -160,14 +153,14 @@ function endsWrappedTable(line: string): boolean {
 }
 
 function startsOtherPart(line: string): boolean {
-  const isCommand = startsWithPrompt(line) || listCommandPattern.test(line)
+  const isCommand =
+    startsWithPrompt(line) || listCommandPattern.test(line) || readGetCommands(line).length > 0
+  // PowerShell puts the name of the program before an error.
+  const isMessage = messagePattern.test(line) || readForbiddenList(line) !== null
   // The function returns null for any line that is no fence of a code block, such as three backticks.
   const isCodeFence = createClosingFenceTest(line) !== null
   // Install's checks print `kubectl describe` directly below a table.
-  const startsDescription = line.startsWith('Name: ')
-  return (
-    startsDescription || isKubectlTableHeading(line) || messagePattern.test(line) || isCommand || isCodeFence
-  )
+  return startsDescription(line) || isKubectlTableHeading(line) || isMessage || isCommand || isCodeFence
 }
 
 function isBlank(line: string): boolean {

@@ -1,6 +1,8 @@
 import { controlPlanePattern, findKubeletMinorRange, judgeWhetherNodeTakesPods } from './build-host-facts.ts'
+import { limitListIds, listReadNamespaces } from '../topology/resources/read-namespaces.ts'
+import { compareNamespacedNames } from './parsed-objects.ts'
 import { findPlatform } from './find-platform.ts'
-import type { HostFacts, HostNode, RunningVirtualCluster, Taint } from './host-facts.ts'
+import type { HostFacts, HostNode, LimitListId, RunningVirtualCluster, Taint } from './host-facts.ts'
 
 // Merges the facts about a host cluster when the user pastes more output of kubectl.
 
@@ -21,10 +23,9 @@ export function mergeHostFacts(oldFacts: HostFacts, newFacts: HostFacts): HostFa
     nodes: completeList(oldFacts.nodes, newFacts.nodes, completeNode),
     storageClasses: completeStorageClasses(oldFacts.storageClasses, newFacts.storageClasses),
     namespaces: completeList(oldFacts.namespaces, newFacts.namespaces, overlayShownFields),
-    limitRanges: completeList(oldFacts.limitRanges, newFacts.limitRanges, (oldRange, newRange) => ({
-      ...newRange,
-      limits: newRange.limits ?? oldRange.limits,
-    })),
+    ...mergeLimits(oldFacts, newFacts),
+    forbidden: mergeForbiddenLists(oldFacts, newFacts),
+    unused: newFacts.unused,
   }
   const unreadyNodeNames = new Set(facts.nodes?.filter(({ ready }) => !ready).map(({ name }) => name))
   const virtualClusters = facts.virtualClusters?.map((cluster) =>
@@ -38,14 +39,61 @@ export function mergeHostFacts(oldFacts: HostFacts, newFacts: HostFacts): HostFa
   }
 }
 
+/** Output for some namespaces replaces the quotas and LimitRanges of only those. */
+function mergeLimits(
+  oldFacts: HostFacts,
+  newFacts: HostFacts,
+): Pick<HostFacts, LimitListId | 'readNamespaces'> {
+  const quotas = completeList(oldFacts.quotas, newFacts.quotas, (oldQuota, newQuota) =>
+    newQuota.areScopesUnread ? { ...oldQuota, hard: newQuota.hard, used: newQuota.used } : newQuota,
+  )
+  const limitRanges = completeList(oldFacts.limitRanges, newFacts.limitRanges, (oldRange, newRange) =>
+    newRange.limits ? newRange : oldRange,
+  )
+  const partialLists = limitListIds.flatMap((id) => {
+    const [before, now] = [listReadNamespaces(oldFacts, id), listReadNamespaces(newFacts, id)]
+    if (before === 'all' || now === 'all' || !(oldFacts[id] ?? newFacts[id])) return []
+    return [[id, [...new Set([...before, ...now])].toSorted()] as const]
+  })
+  return {
+    quotas: keepOtherNamespaces(oldFacts.quotas, quotas, newFacts.readNamespaces?.quotas),
+    limitRanges: keepOtherNamespaces(oldFacts.limitRanges, limitRanges, newFacts.readNamespaces?.limitRanges),
+    readNamespaces: partialLists.length > 0 ? Object.fromEntries(partialLists) : undefined,
+  }
+}
+
+function keepOtherNamespaces<Item extends Required<NamedItem>>(
+  oldItems: readonly Item[] | null,
+  newItems: readonly Item[] | null,
+  readNamespaces: readonly string[] | undefined,
+): readonly Item[] | null {
+  if (!oldItems || !newItems || !readNamespaces) return newItems
+  // Drafts up to 1.9.0 can have items without a namespace.
+  const replacedNamespaces = new Set(['', ...readNamespaces])
+  const items = [...oldItems.filter(({ namespace }) => !replacedNamespaces.has(namespace)), ...newItems]
+  return [...new Map(items.map((item) => [getId(item), item])).values()].toSorted(compareNamespacedNames)
+}
+
+function mergeForbiddenLists(oldFacts: HostFacts, newFacts: HostFacts): HostFacts['forbidden'] {
+  const stillForbidden = (oldFacts.forbidden ?? []).filter((id) => newFacts[id] === null)
+  const ids = new Set([...stillForbidden, ...(newFacts.forbidden ?? [])])
+  return ids.size > 0 ? [...ids] : undefined
+}
+
+interface NamedItem {
+  readonly name: string
+  readonly namespace?: string
+}
+
+const getId = ({ namespace = '', name }: NamedItem): string => `${namespace}/${name}`
+
 /** The new list says which objects exist. Each keeps the columns that the new output does not show. */
-function completeList<Item extends { readonly name: string; readonly namespace?: string }>(
+function completeList<Item extends NamedItem>(
   oldItems: readonly Item[] | null,
   newItems: readonly Item[] | null,
   complete: (oldItem: Item, newItem: Item) => Item,
 ): readonly Item[] | null {
   if (!newItems) return oldItems
-  const getId = ({ namespace = '', name }: Item): string => `${namespace}/${name}`
   const oldItemsById = new Map(oldItems?.map((item) => [getId(item), item]))
   return newItems.map((item) => {
     const oldItem = oldItemsById.get(getId(item))

@@ -65,6 +65,7 @@ const quotaSchema = z.strictObject({
   hard: quantitiesByResource,
   used: quantitiesByResource,
   scopes: z.optional(z.array(text)),
+  areScopesUnread: z.optional(z.literal(true)),
 })
 
 const limitRangeItemSchema = z.strictObject({
@@ -119,6 +120,29 @@ const readingSchema = z.object({
   answers: z.array(z.enum(['platform', 'kubeVersion', 'nodes', 'zones'])).check(z.maxLength(4)),
 })
 
+const listIdSchema = z.enum([
+  'nodes',
+  'storageClasses',
+  'csiDrivers',
+  'priorityClasses',
+  'ingressClasses',
+  'runtimeClasses',
+  'namespaces',
+  'quotas',
+  'limitRanges',
+  'virtualClusters',
+])
+
+const unusedReasonSchema = z.enum([
+  'damaged',
+  'no-heading',
+  'no-rows',
+  'no-namespace',
+  'described',
+  'unknown',
+  'failed',
+])
+
 const hostFactsSchema = z.strictObject({
   platform: z.nullable(platformSchema),
   isVirtual: z.nullable(flag),
@@ -135,6 +159,11 @@ const hostFactsSchema = z.strictObject({
     z.strictObject({ namespace: text, name: text, limits: nullableList(limitRangeItemSchema) }),
   ),
   virtualClusters: nullableList(virtualClusterSchema),
+  readNamespaces: z.optional(
+    z.strictObject({ quotas: z.optional(z.array(text)), limitRanges: z.optional(z.array(text)) }),
+  ),
+  forbidden: z.optional(z.array(listIdSchema)),
+  unused: z.optional(z.array(z.strictObject({ reason: unusedReasonSchema, list: z.nullable(listIdSchema) }))),
   reading: z.optional(readingSchema),
 })
 

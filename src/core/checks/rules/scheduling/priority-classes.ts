@@ -7,6 +7,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { hasPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
+import { isReadInNamespace } from '../../../cluster/topology/resources/read-namespaces.ts'
 
 // These rules check the priority classes of the control plane, etcd and CoreDNS. A class must exist on the
 // host cluster, and should not be one that Kubernetes reserves for itself.
@@ -124,7 +125,7 @@ function checkSystemClasses(context: RuleContext): readonly RawFinding[] {
 function isSystemClassRejectedByGke({ cluster, host, release, values }: RuleContext): boolean {
   if (cluster.platform !== 'gke') return false
   // If the quotas were not read from the host cluster, there may be one.
-  if (!host?.quotas) return false
+  if (!host?.quotas || !isReadInNamespace(host, 'quotas', release.namespace)) return false
   const hasQuotaInNamespace = host.quotas.some((quota) => quota.namespace === release.namespace)
   const hasScopedChartQuota = read.list(values, quotaScopesPath).length > 0
   return !hasQuotaInNamespace && !hasScopedChartQuota

@@ -8,6 +8,7 @@ import type { LimitRangeAmounts } from '../../../text/kubernetes/pod-usage.ts'
 import { type NamedLimitRange, mergeLimitRangeDefaults } from '../../../text/kubernetes/limit-range.ts'
 import { type UsageDefaults, isInReleaseNamespace } from './quota-usage.ts'
 import { identifyReleasePart } from './part-settings.ts'
+import { isReadInNamespace } from './read-namespaces.ts'
 import { read } from '../../../text/values/tree.ts'
 import { readAsWorkload } from '../workloads.ts'
 import { readExactAmounts } from './pod-resources.ts'
@@ -81,7 +82,8 @@ export function resolveNamespaceLimits(
         items: (items ?? []).map((item) => readItem({ ...item } as JsonObject)),
       })),
     ],
-    areLimitRangesRead: Boolean(host?.limitRanges) && hostRanges.every((range) => range.limits !== null),
+    areLimitRangesRead:
+      isReadInNamespace(host, 'limitRanges', namespace) && hostRanges.every((range) => range.limits !== null),
     quotas: [
       ...hostQuotas.filter(({ scopes }) => !scopes).map((quota) => toQuota(quota, quota.hard, true)),
       ...ownQuotas,
