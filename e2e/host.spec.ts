@@ -1,4 +1,5 @@
 import { expect, test } from './page.ts'
+import { printForbidden, printWizardTable } from '../src/core/cluster/host/outputs.fixture.ts'
 
 const nodes = [
   'NAME   STATUS   ROLES    AGE   VERSION',
@@ -15,4 +16,28 @@ test('the result appears below the paste field, which does not move', async ({ w
   await page.getByRole('dialog').getByRole('button', { name: 'Check the host cluster' }).click()
   await expect(page.getByRole('dialog').getByText(/Kubernetes 1\.35, 3 nodes/)).toBeInViewport()
   expect(await field.boundingBox()).toEqual(box)
+})
+
+test('Install checks the host with one paste, whose result fits a phone', async ({ wizard, page }) => {
+  await wizard.open('install')
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.getByRole('button', { name: 'Run one command and paste its output' }).click()
+  const dialog = page.getByRole('dialog')
+  const rows = ['a', 'b', 'c'].map((NAME) => ({
+    KIND: 'Node',
+    NAME,
+    ZONE: NAME,
+    READY: 'True',
+    CPU: '8',
+    MEMORY: '32Gi',
+  }))
+  await dialog
+    .getByRole('textbox', { name: 'Paste the output' })
+    .fill(printWizardTable('host', ...rows) + printForbidden('resourcequotas'))
+  await dialog.getByRole('button', { name: 'Check the host cluster' }).click()
+  await expect(dialog.getByText(/^Changed to suit/)).not.toContainText('controlPlane.')
+  expect((await dialog.locator('output').first().boundingBox())?.width).toBeLessThan(390)
+  await dialog.getByRole('button', { name: 'Done' }).click()
+  await expect(page.getByText('large enough', { exact: true })).toBeVisible()
+  await expect(page.getByText('Not read (forbidden): quotas.')).toBeVisible()
 })

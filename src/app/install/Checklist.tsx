@@ -1,5 +1,5 @@
 import { Fragment, useState } from 'react'
-import type { ChecklistRow, Script } from '../../core/exchange/installers/index.ts'
+import { buildChecklistRow, type ChecklistRow, type Script } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import { useWizard, type WizardState, useDeepEqualSelector } from '../base/state/store.ts'
 import { useExportOptions } from '../base/export/export-options.ts'
@@ -8,16 +8,20 @@ import styles from './InstallSteps.module.css'
 import { describeNeedForBash } from '../base/export/ShellCommands.tsx'
 import { Prose } from '../../ui/Prose.tsx'
 import { addConfirmedCheck, removeConfirmedCheck, needsConfirmation } from '../base/form/confirmed-checks.ts'
-import { isCheckConfirmed } from '../../core/index.ts'
+import { canHostFactsProve, isCheckConfirmed } from '../../core/index.ts'
+import { UnreadHostFacts } from '../base/components/UnreadHostFacts.tsx'
+import { isAboutNodeSize } from '../base/state/host-needs.ts'
 
-// The checklist on the Install step. It lists the requirements for the host cluster, each with a command that
-// checks it.
+// The checklist on the Install step. It lists the requirements for the host cluster, each with its result,
+// or with a command if pasted output cannot prove it.
 
 /** The keys are also the values of `data-status` for the style sheet. */
 const textsByStatus = {
   each: () => t`for each cluster`,
   missing: () => t`missing`,
   confirmed: () => t`confirmed`,
+  found: () => t`found`,
+  large: () => t`large enough`,
   open: () => t`not checked`,
 }
 
@@ -28,10 +32,32 @@ const maxUnfoldedOpenRows = 3
 interface HostChecklistProps {
   readonly rows: readonly ChecklistRow[]
   /** False for rows that are steps, and must come before the installation. */
-  readonly canFold?: boolean
+  readonly isHostCheck?: boolean
 }
 
-export function HostChecklist({ rows, canFold = false }: HostChecklistProps): React.JSX.Element {
+/** The step lists only what is left to do, so this adds the requirements that pasted output has settled. */
+export function HostCheckResults({ rows }: Pick<HostChecklistProps, 'rows'>): React.JSX.Element {
+  const { shell } = useExportOptions()
+  const { hostCheckResults, manualHostChecks } = useWizard(({ view }) => view)
+  const listedIds = new Set([...rows, ...manualHostChecks].map(({ id }) => id))
+  const settledRows = hostCheckResults
+    .filter(({ id }) => !listedIds.has(id))
+    .map((check) => buildChecklistRow(check, shell))
+  const orderedIds = ['context', ...hostCheckResults.map(({ id }) => id)]
+  const getPosition = ({ id }: ChecklistRow): number =>
+    orderedIds.includes(id) ? orderedIds.indexOf(id) : orderedIds.length
+  return (
+    <>
+      <HostChecklist
+        rows={[...rows, ...settledRows].toSorted((a, b) => getPosition(a) - getPosition(b))}
+        isHostCheck
+      />
+      <UnreadHostFacts />
+    </>
+  )
+}
+
+export function HostChecklist({ rows, isHostCheck = false }: HostChecklistProps): React.JSX.Element {
   const openIds = useDeepEqualSelector((state) =>
     rows.filter((row) => isOnlyUnchecked(row, state)).map(({ id }) => id),
   )
@@ -40,10 +66,15 @@ export function HostChecklist({ rows, canFold = false }: HostChecklistProps): Re
   const missingIds = useDeepEqualSelector((state) =>
     rows.filter((row) => getRequirementStatus(row, state) === 'missing').map(({ id }) => id),
   )
-  const foldedIds = pinnedIds ?? (canFold && openIds.length > maxUnfoldedOpenRows ? openIds : [])
+  const foldedIds = pinnedIds ?? (isHostCheck && openIds.length > maxUnfoldedOpenRows ? openIds : [])
   const foldedRows = rows.filter(({ id }) => foldedIds.includes(id) && !missingIds.includes(id))
   const renderRow = (row: ChecklistRow) => (
-    <RequirementRow key={row.id} row={row} onConfirm={() => setPinnedIds(foldedIds)} />
+    <RequirementRow
+      key={row.id}
+      row={row}
+      isHostCheck={isHostCheck}
+      onConfirm={() => setPinnedIds(foldedIds)}
+    />
   )
   return (
     <div className={styles['checklist']}>
@@ -51,13 +82,20 @@ export function HostChecklist({ rows, canFold = false }: HostChecklistProps): Re
       {foldedRows.length > 0 && (
         <details>
           <summary>
-            <span>{t`${foldedRows.length} requirements`}</span> <small>{textsByStatus.open()}</small>
+            <span>{t`${foldedRows.length} requirements`}</span>{' '}
+            <small>{describeFoldedRows(foldedRows, openIds)}</small>
           </summary>
           <div className={styles['checklist']}>{foldedRows.map(renderRow)}</div>
         </details>
       )}
     </div>
   )
+}
+
+function describeFoldedRows(rows: readonly ChecklistRow[], openIds: readonly string[]): string {
+  const openCount = rows.filter(({ id }) => openIds.includes(id)).length
+  if (openCount === rows.length) return textsByStatus.open()
+  return openCount === 0 ? textsByStatus.confirmed() : t`${openCount} not checked`
 }
 
 function isOnlyUnchecked(row: ChecklistRow, state: WizardState): boolean {
@@ -71,12 +109,15 @@ function isOnlyUnchecked(row: ChecklistRow, state: WizardState): boolean {
 
 function RequirementRow({
   row,
+  isHostCheck,
   onConfirm,
 }: {
   readonly row: ChecklistRow
+  readonly isHostCheck: boolean
   readonly onConfirm: () => void
 }): React.JSX.Element {
   const status = useWizard((state) => getRequirementStatus(row, state))
+  const proofText = useWizard((state) => (isHostCheck ? describeProof(row, state) : null))
   const canConfirm = useWizard(
     ({ view }) =>
       needsConfirmation(row.id, view) &&
@@ -88,9 +129,9 @@ function RequirementRow({
         <span>{row.title}</span> <small data-status={status}>{textsByStatus[status]()}</small>
       </summary>
       <div className={styles['need']}>
-        <ScriptWithShellHint script={row.script} />
-        <p>{row.expectedOutput}</p>
-        {row.remedies.length > 0 && <HostSetupCommands remedies={row.remedies} />}
+        {proofText === null && <ScriptWithShellHint script={row.script} />}
+        <p>{proofText ?? row.expectedOutput}</p>
+        {status !== 'found' && row.remedies.length > 0 && <HostSetupCommands remedies={row.remedies} />}
         {canConfirm && status !== 'each' && (
           <label className={styles['confirm']}>
             <input
@@ -111,12 +152,26 @@ function RequirementRow({
   )
 }
 
-/** Pasted kubectl output can mark a requirement as missing. Only the user can mark it as confirmed. */
+/** Says how the one command of the step settles a row. Returns null if the row needs a command of its own. */
+function describeProof(row: ChecklistRow, { view, config }: WizardState): string | null {
+  const check = view.hostCheckResults.find(({ id }) => id === row.id)
+  if (!check || row.isPerCluster || !canHostFactsProve(check.requiredObject)) return null
+  const { isMet, advice = '' } = check
+  if (isMet === null)
+    return config.host ? null : `${t`Run the command of this step, and paste its output.`} ${advice}`
+  if (!isMet) return `${t`This is missing according to the pasted output.`} ${advice}`
+  return isAboutNodeSize(check)
+    ? t`The nodes are large enough. The output does not show what other pods use of them.`
+    : t`The pasted output confirms this.`
+}
+
+/** Pasted output can mark a requirement as found or missing. Only the user can mark it as confirmed. */
 function getRequirementStatus(row: ChecklistRow, { view, config }: WizardState): RequirementStatus {
   // With several virtual clusters, such a requirement may be met in one namespace and not in another.
   if (row.isPerCluster) return 'each'
-  const isKnownToBeMissing = view.hostCheckResults.some(({ id, isMet }) => id === row.id && isMet === false)
-  if (isKnownToBeMissing) return 'missing'
+  const check = view.hostCheckResults.find(({ id }) => id === row.id)
+  if (check?.isMet === false) return 'missing'
+  if (check?.isMet) return isAboutNodeSize(check) ? 'large' : 'found'
   return isCheckConfirmed(config, row.id) ? 'confirmed' : 'open'
 }
 

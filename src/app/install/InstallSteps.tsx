@@ -26,6 +26,7 @@ import type { InstallGuide } from '../../wizard/delivery/guides.ts'
 import { FreeAlternativesOffer } from './FreeAlternativesOffer.tsx'
 import { getBaseName } from '../../core/index.ts'
 import { TrialRow } from './TrialRow.tsx'
+import { HostCheckResults } from './Checklist.tsx'
 
 // The numbered steps of an installation, with their commands and the files that the commands read.
 
@@ -79,6 +80,7 @@ function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
   // A script that cannot be written for the selected shell is shown for Bash instead.
   const needsBash = runsInUserShell && step.script.shell !== selectedShell
   const isMainStep = step === findMainInstallStep(guide)
+  const isHostCheck = step.id === stepIds.checkHost && hasHostCluster
   const expectedResult = step.result
   return (
     <li>
@@ -86,11 +88,15 @@ function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
         <h2>{step.title}</h2>
         {expectedResult && <small>{expectedResult}</small>}
         {step.id === saveStepId && runsInUserShell && <small>{messages.whereToSave()}</small>}
-        {step.id === stepIds.checkHost && hasHostCluster && <PasteOutputButton />}
+        {isHostCheck && <HostCheckButton />}
         {isMainStep && guide.canInlineValues && <CommandFormChoice guide={guide} />}
       </div>
       <StepFiles step={step} guide={guide} />
-      <StepBody step={step} needsBash={needsBash} />
+      {isHostCheck ? (
+        <HostCheckResults rows={step.checklist ?? []} />
+      ) : (
+        <StepBody step={step} needsBash={needsBash} />
+      )}
       {step.id === stepIds.checkHost && guide.trial && <TrialRow trial={guide.trial} />}
       {step.id === stepIds.addLicence && hasHostCluster && <FreeAlternativesOffer />}
       {isMainStep && (
@@ -114,10 +120,10 @@ function describeEnvironment(formatId: DownloadFormatId) {
   return { hasHostCluster: false, runsInUserShell: !runsOnServer }
 }
 
-function PasteOutputButton(): React.JSX.Element {
+function HostCheckButton(): React.JSX.Element {
   return (
-    <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
-      {messages.pasteOutputButton()}
+    <Button size="small" aria-haspopup="dialog" onClick={() => openDialog({ name: 'host' })}>
+      {messages.hostCheckButton()}
     </Button>
   )
 }

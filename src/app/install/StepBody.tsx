@@ -52,7 +52,7 @@ export function StepBody({ step, needsBash }: StepBodyProps): React.JSX.Element 
   const title = step.checklist ? t`All commands at once` : t`Show the commands (${lineCount} lines)`
   return (
     <>
-      {step.checklist && <HostChecklist rows={step.checklist} canFold={step.id === 'check'} />}
+      {step.checklist && <HostChecklist rows={step.checklist} />}
       {isCollapsed ? <CollapsedSection title={title}>{commands}</CollapsedSection> : commands}
       {note}
     </>

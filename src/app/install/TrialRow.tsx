@@ -4,7 +4,6 @@ import styles from './InstallSteps.module.css'
 import { RichText } from '../../ui/Text.tsx'
 import { ScriptBlock } from './ScriptBlock.tsx'
 import { t } from '../../i18n/index.ts'
-import { joinClassNames } from '../../ui/Button.tsx'
 
 const linkRenderers = { link: (words: string) => <a href="#broken">{words}</a> }
 
@@ -12,10 +11,7 @@ const linkRenderers = { link: (words: string) => <a href="#broken">{words}</a> }
 export function TrialRow({ trial }: { readonly trial: TrialScripts }): React.JSX.Element {
   const [isOpen, setOpen] = useState(false)
   return (
-    <details
-      className={joinClassNames(styles['fold'], styles['trial'])}
-      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
-    >
+    <details className={styles['fold']} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
         {t`Try it on the host`} <small>{t`optional`}</small>
       </summary>

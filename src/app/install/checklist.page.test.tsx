@@ -4,17 +4,40 @@ import { defaultConfig } from '../../core/index.ts'
 import { openPage } from '../page.fixture.tsx'
 import { StepBody } from './StepBody.tsx'
 import { getWizardState } from '../base/state/store.ts'
+import { emptyHostFacts } from '../../core/checks/engine/example-config.ts'
 
-test('a need is a closed row with its command, the expected result and the remedy', async () => {
-  const overrides = {
-    controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass: 'gp3' } } } },
-  }
-  const cluster = { ...defaultConfig.cluster, platform: 'eks' } as const
-  await openPage({ config: { ...defaultConfig, overrides, cluster }, at: 'install' })
-  const row = (await screen.findByText('The storage class gp3 exists')).closest('details')
-  expect(row?.open).toBe(false)
-  expect(row?.textContent).toMatch(/not checked.*get storageclass\/gp3.*You should see.*kind: StorageClass/s)
-})
+const gp3 = { name: 'gp3', isDefault: false, provisioner: 'ebs.csi.aws.com', disk: null }
+
+test.each([
+  {
+    about: 'before the check',
+    host: null,
+    text: /not checkedRun the command of this step.*kind: StorageClass/s,
+  },
+  {
+    about: 'that was not read',
+    host: emptyHostFacts,
+    text: /not checked.*get storageclass\/gp3.*You should see/s,
+  },
+  {
+    about: 'that was found',
+    host: { ...emptyHostFacts, storageClasses: [gp3] },
+    text: /foundThe pasted output confirms this.$/,
+  },
+])(
+  'a need $about is a closed row, with a command only if the output cannot prove it',
+  async ({ host, text }) => {
+    const overrides = {
+      controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass: 'gp3' } } } },
+    }
+    const cluster = { ...defaultConfig.cluster, platform: 'eks' } as const
+    await openPage({ config: { ...defaultConfig, overrides, cluster, host }, at: 'install' })
+    const row = (await screen.findByText('The storage class gp3 exists')).closest('details')
+    expect(row?.open).toBe(false)
+    expect(row?.textContent).toMatch(text)
+    expect(screen.queryByText('All commands at once')).toBeNull()
+  },
+)
 
 test.each([
   ['prepare', 3, 'pre p'],

@@ -82,8 +82,8 @@ test('copies the command with all values, and says so', async () => {
 test('shows the commands without any question, and offers to read the cluster', async () => {
   const { user } = await openInstall(named)
   expect(within(screen.getByRole('main')).queryByRole('checkbox')).toBeNull()
-  expect(steps().textContent).toMatch(/a storage class marked.*helm install.*cannot be changed later/s)
-  await user.click(screen.getByRole('button', { name: 'Paste the output' }))
+  expect(steps().textContent).toMatch(/a default storage class.*helm install.*cannot be changed later/s)
+  await user.click(screen.getByRole('button', { name: 'Run one command and paste its output' }))
   await screen.findByRole('dialog')
 })
 

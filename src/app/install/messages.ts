@@ -17,7 +17,7 @@ export const messages = {
   /** Precedes the fixes that replace features which need a licence from vCluster Platform. */
   freeAlternativesPrompt: () => t`No Platform?`,
   fillInBeforeInstall: () => t`Fill in before you install:`,
-  pasteOutputButton: () => t`Paste the output`,
+  hostCheckButton: () => t`Run one command and paste its output`,
   unchangeableSettings: () => t`Name, namespace, backing store and storage class cannot be changed later.`,
   unchangeableSettingsWithoutHost: () => t`Name and backing store cannot be changed later.`,
   unexpectedResultPrompt: () => t`Do you see something else?`,

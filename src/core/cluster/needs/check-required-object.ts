@@ -1,6 +1,6 @@
 import type { HostFacts, HostNode } from '../host/host-facts.ts'
 import type { LabelRequirement, RequiredHostObject } from './check.ts'
-import { checkNodeLabels } from './node-labels.ts'
+import { checkNodeLabels, isLabelInHostFacts } from './node-labels.ts'
 import { hasAutomaticNodeProvisioning } from '../host/host-cluster.ts'
 
 // Checks an object that the values require, such as the storage class gp3, against the facts that were read
@@ -17,6 +17,12 @@ const nameListersByKind: Readonly<Record<string, (host: HostFacts) => ObjectName
   PriorityClass: ({ priorityClasses }) => priorityClasses,
   RuntimeClass: ({ runtimeClasses }) => runtimeClasses,
   StorageClass: ({ storageClasses }) => storageClasses?.map(({ name }) => name),
+}
+
+/** Checks whether the output of the wizard's command can show that the object exists. */
+export function canHostFactsProve({ kind, labels }: RequiredHostObject): boolean {
+  if (kind === 'Node') return (labels ?? []).flat().every(({ key }) => isLabelInHostFacts(key))
+  return kind === 'WorkerNodes' || (!labels && Object.hasOwn(nameListersByKind, kind.replace(/List$/, '')))
 }
 
 /** Checks whether the host cluster has the required object. */

@@ -26,9 +26,11 @@ type MatchOrUnknown = boolean | null
 
 const integerPattern = /^[+-]?\d+$/
 
+export const isLabelInHostFacts = (key: string): boolean => Object.hasOwn(nodeFieldsByLabel, key)
+
 /** Returns the value of a label, or undefined if the host facts do not cover that label. */
 export function readNodeLabel(node: HostNode, key: string): LabelValue | undefined {
-  const fieldName = Object.hasOwn(nodeFieldsByLabel, key) ? nodeFieldsByLabel[key] : undefined
+  const fieldName = isLabelInHostFacts(key) ? nodeFieldsByLabel[key] : undefined
   if (fieldName === undefined) return undefined
   const value = node[fieldName]
   // On AKS, a node without a zone still has the zone label, with the number of a fault domain. The facts do

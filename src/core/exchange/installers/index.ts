@@ -1,6 +1,6 @@
 // The entry point for the files and commands of all installers. The page loads it on demand.
 export { buildShellScript, joinScriptParts, type Script, type Shell } from '../../text/shell/script.ts'
-export { listHostRemedies } from './shared/check-host.ts'
+export { buildChecklistRow, listHostRemedies } from './shared/check-host.ts'
 export { buildGitOpsRegistrationSteps } from './shared/deploy-into.ts'
 export {
   buildKindClusterScript,

@@ -26,7 +26,7 @@ const clusterDescriptionsByPlatform: Readonly<Partial<Record<Platform, () => str
 
 /**
  * Checks whether a host check asks for a storage class and has no instructions to create it. The basic check
- * lists the storage classes anyway, so such a check needs no checklist row.
+ * lists the storage classes anyway, so such a check needs no command of its own.
  */
 export const isPlainStorageClassCheck = ({ requiredObject, help }: HostCheck): boolean =>
   requiredObject.kind === 'StorageClass' && !help
@@ -52,6 +52,16 @@ export function buildBasicClusterCheck(
       formatCommandText('kubectl get', storageClassChecks.length > 0 ? 'nodes,storageclasses' : 'nodes'),
     ],
     expected: t`You should see ${expectationList}.`,
+  }
+}
+
+export function buildContextRow(platform: Platform | null, shell: Shell): ChecklistRow {
+  return {
+    id: 'context',
+    title: t`kubectl uses the right cluster`,
+    script: buildShellScript(formatCommandText('kubectl config current-context'), shell),
+    expectedOutput: t`You should see ${describeCluster(platform)}.`,
+    remedies: [],
   }
 }
 

@@ -2,8 +2,13 @@ import { t } from '../../../../i18n/index.ts'
 import type { HostCheck } from '../../../checks/host-checks.ts'
 import type { Config } from '../../../config.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
-import { buildShellScript, type Shell } from '../../../text/shell/script.ts'
-import { buildBasicClusterCheck, isPlainStorageClassCheck, buildChecklistRow } from './check-host.ts'
+import type { Shell } from '../../../text/shell/script.ts'
+import {
+  buildBasicClusterCheck,
+  isPlainStorageClassCheck,
+  buildChecklistRow,
+  buildContextRow,
+} from './check-host.ts'
 import { type InstallStep, createInstallStep } from './install-step.ts'
 import { isCheckConfirmed } from '../../../cluster/assumptions/confirm.ts'
 
@@ -24,8 +29,8 @@ interface HostRequirements {
 }
 
 /**
- * Returns the read-only step that checks the host cluster. It is one block of commands if only storage
- * classes must be checked, and else a checklist.
+ * Returns the read-only step that checks the host cluster. The page shows its checklist. Its script and note
+ * are for downloaded instructions, whose reader cannot paste any output.
  * @param canOverwriteRelease whether the install commands would overwrite an existing release of the same
  *   name. A new installation then also checks that its namespace is unused.
  */
@@ -39,61 +44,25 @@ export function buildHostCheckInstallStep(
   )
   const mustNamespaceBeUnused = canOverwriteRelease && !requirements.config.release.isUpgrade
   const namespaceChecks = mustNamespaceBeUnused ? [buildUnusedNamespaceCheck(requirements)] : []
-  if (hostChecks.every(isPlainStorageClassCheck)) {
-    return buildShortCheckStep(requirements, hostChecks, namespaceChecks, shell)
-  }
-  return buildChecklistStep(requirements, [...hostChecks, ...namespaceChecks], shell)
-}
-
-/** Builds the check step as one block of commands, with a note on what they must print. */
-function buildShortCheckStep(
-  { config }: HostRequirements,
-  storageClassChecks: readonly HostCheck[],
-  namespaceChecks: readonly HostCheck[],
-  shell: Shell,
-): InstallStep {
-  // The basic check covers the kubectl context, the nodes and the storage classes.
-  const { commands: basicCommands, expected: basicExpectedOutput } = buildBasicClusterCheck(
-    config.cluster.platform,
-    storageClassChecks,
+  const checks = [...hostChecks, ...namespaceChecks]
+  const { platform } = requirements.config.cluster
+  const checklist = [
+    buildContextRow(platform, shell),
+    ...checks.map((check) => buildChecklistRow(check, shell)),
+  ]
+  const basicCheck = buildBasicClusterCheck(platform, checks.filter(isPlainStorageClassCheck))
+  const otherCommands = checks
+    .filter((check) => !isPlainStorageClassCheck(check))
+    .map(({ command }) => command)
+  const note = hostChecks.every(isPlainStorageClassCheck)
+    ? [basicCheck.expected, ...namespaceChecks.map((check) => check.expectedOutput)].join(' ')
+    : ''
+  const commands = [...basicCheck.commands, ...new Set(otherCommands)]
+  return createInstallStep(
+    { id: 'check', title: t`Check the host cluster`, note, checklist },
+    commands,
+    shell,
   )
-  const note = [basicExpectedOutput, ...namespaceChecks.map((check) => check.expectedOutput)].join(' ')
-  const commands = [...basicCommands, ...namespaceChecks.map((check) => check.command)]
-  return createInstallStep({ id: 'check', title: t`Check the host cluster`, note }, commands, shell)
-}
-
-/**
- * Builds the check step as a checklist: a row for the kubectl context and the nodes, and a row for each
- * check.
- */
-function buildChecklistStep(
-  { config }: HostRequirements,
-  allChecks: readonly HostCheck[],
-  shell: Shell,
-): InstallStep {
-  // If only the nodes need a row, the basic check covers the classes, so that all steps fit on one screen.
-  const otherChecks = allChecks.filter((check) => !isPlainStorageClassCheck(check))
-  const checks = otherChecks.every(({ requiredObject }) => requiredObject.kind === 'WorkerNodes')
-    ? otherChecks
-    : allChecks
-  const storageClassChecks = allChecks.filter((check) => !checks.includes(check))
-  const { commands: basicCommands, expected: basicExpectedOutput } = buildBasicClusterCheck(
-    config.cluster.platform,
-    storageClassChecks,
-  )
-  const contextRow = {
-    id: 'context',
-    title:
-      storageClassChecks.length > 0
-        ? t`kubectl uses the right cluster, which has the storage class`
-        : t`kubectl uses the right cluster`,
-    script: buildShellScript(basicCommands.join('\n'), shell),
-    expectedOutput: basicExpectedOutput,
-    remedies: [],
-  }
-  const checklist = [contextRow, ...checks.map((check) => buildChecklistRow(check, shell))]
-  const commands = [...basicCommands, ...new Set(checks.map((check) => check.command))]
-  return createInstallStep({ id: 'check', title: t`Check the host cluster`, checklist }, commands, shell)
 }
 
 /** Returns the check that nothing is installed in the namespace of the release yet. */

@@ -188,7 +188,7 @@ test('the first step only reads, says what it must show, and has the manifest of
     'kubectl describe nodes',
   ])
   expect(check?.checklist?.map(({ expectedOutput }) => expectedOutput)).toEqual([
-    'You should see your EKS cluster and nodes that are Ready.',
+    'You should see your EKS cluster.',
     'You should see the driver ebs.csi.aws.com (Auto Mode: ebs.csi.eks.amazonaws.com).',
     'You should see the storage class gp3.',
     'You should see high.',
