@@ -1,17 +1,15 @@
 import { describeHost } from './describe-host.ts'
-import { t, translate } from '../../i18n/index.ts'
+import { t } from '../../i18n/index.ts'
 import {
   type Config,
   diffValues,
   findHostStorageClass,
   findUnmetKubeVersionForClass,
-  formatPath,
   type Path,
   getAtPath,
 } from '../../core/index.ts'
 import type { HostFacts } from '../../core/cluster/host/index.ts'
-import { findFormLocations } from '../../wizard/steps/field-index.ts'
-import { withComponentPrefix } from '../../wizard/summary/settings.ts'
+import { findSettingTitle } from '../base/text/setting-title.ts'
 
 /** The log of recent answers keeps the config before and after a paste under this ID. */
 export const getPasteControlId = (pasteTimeMs: number): string => `host-facts/${pasteTimeMs}`
@@ -24,7 +22,7 @@ export function describeChangedValues(before: Config, after: Config): readonly s
   const otherTitles = new Set<string>()
   for (const { path } of diffValues(before.overrides, after.overrides)) {
     if (path.at(-1) !== 'storageClass') {
-      otherTitles.add(nameSetting(path))
+      otherTitles.add(findSettingTitle(path))
       continue
     }
     const [oldClass, newClass] = [readClass(before, path), readClass(after, path)]
@@ -35,13 +33,6 @@ export function describeChangedValues(before: Config, after: Config): readonly s
   if (otherTitles.size > 0)
     sentences.add(t`Changed to suit ${describeHost(host)}: ${[...otherTitles].join(', ')}`)
   return [...sentences]
-}
-
-function nameSetting(path: Path): string {
-  const entries = findFormLocations(path).flatMap(({ entry }) => entry ?? [])
-  // An entry with a `path` is a field. The title of a question would not say which of its settings changed.
-  const field = entries.find((entry) => 'path' in entry) ?? entries[0]
-  return field ? withComponentPrefix(translate(field.title), path) : formatPath(path)
 }
 
 function readClass({ overrides }: Config, path: Path): string {
