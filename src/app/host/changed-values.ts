@@ -5,11 +5,11 @@ import {
   diffValues,
   findHostStorageClass,
   findUnmetKubeVersionForClass,
-  formatPath,
   type Path,
   getAtPath,
 } from '../../core/index.ts'
 import type { HostFacts } from '../../core/cluster/host/index.ts'
+import { findSettingTitle } from '../base/text/setting-title.ts'
 
 /** The log of recent answers keeps the config before and after a paste under this ID. */
 export const getPasteControlId = (pasteTimeMs: number): string => `host-facts/${pasteTimeMs}`
@@ -19,10 +19,10 @@ export function describeChangedValues(before: Config, after: Config): readonly s
   const { host } = after
   if (!host) return []
   const sentences = new Set<string>()
-  const otherPaths: string[] = []
+  const otherTitles = new Set<string>()
   for (const { path } of diffValues(before.overrides, after.overrides)) {
     if (path.at(-1) !== 'storageClass') {
-      otherPaths.push(formatPath(path))
+      otherTitles.add(findSettingTitle(path))
       continue
     }
     const [oldClass, newClass] = [readClass(before, path), readClass(after, path)]
@@ -30,7 +30,8 @@ export function describeChangedValues(before: Config, after: Config): readonly s
       newClass === '' ? t`The default storage class now applies.` : t`The storage class is now ${newClass}.`
     sentences.add(`${change} ${explainClassChange(oldClass, newClass, after.cluster, host)}`)
   }
-  if (otherPaths.length > 0) sentences.add(t`Changed to suit ${describeHost(host)}: ${otherPaths.join(', ')}`)
+  if (otherTitles.size > 0)
+    sentences.add(t`Changed to suit ${describeHost(host)}: ${[...otherTitles].join(', ')}`)
   return [...sentences]
 }
 

@@ -80,7 +80,7 @@ export async function fillForm(
   choose('preset', preset?.id)
   // After the facts, SQLite would set their zone rule aside, and the output must stay that of 1.9.0.
   if (input.store === 'sqlite' && input.cluster) choose('store', input.store)
-  const facts = await loadHostFactsAndPrintSummary(io, input.cluster)
+  const facts = await loadHostFactsAndPrintSummary(io, input.cluster, [], { namespace: input.namespace })
   if (facts) perform({ type: 'edit', patch: buildAddHostFactsPatch(config, facts, Date.now()) })
   if (input.name !== undefined)
     perform({ type: 'name', name: parseField('--name', input.name, parseDns1035Label) })
