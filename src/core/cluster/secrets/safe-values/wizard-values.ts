@@ -3,7 +3,7 @@ import { explainInvalidCron, readCronTimeZone } from '../../../text/formats/cron
 import { isKnownTimeZone } from '../../../text/formats/go-time-zones.ts'
 import { asMap, type Json, type Path } from '../../../text/json.ts'
 import { isSameJson } from '../../../text/values/tree.ts'
-import { apiServerMountedFiles, metadataAuditPolicy } from '../../../chart/facts/api-server-files.ts'
+import { metadataAuditPolicy } from '../../../chart/generators/audit-policy.ts'
 
 // Answers and fixes write some values into settings that otherwise hold free text. Each is safe only as its
 // exact value or in a strict form, and only at its own place.
@@ -35,7 +35,7 @@ function isGoMemoryLimit(variable: Json): boolean {
   return matches(/^\d{1,7}MiB$/)(value) && isSameJson(variable, { name: 'GOMEMLIMIT', value })
 }
 
-const { auditPolicy } = apiServerMountedFiles
+const auditAnnotation = 'api-audit-policy'
 const pod = 'controlPlane.statefulSet'
 const volumes = `${pod}.persistence.addVolumes`
 const isFileName = matches(/^[a-z][a-z0-9_-]{0,40}\.(?:ya?ml|json|crt|pem|key|conf|csv)$/)
@@ -44,11 +44,8 @@ const isDockerDataVolume = matches(/^[a-z0-9-]{1,80}-data:\/opt\/local-path-prov
 /** By the whole path, without list indices. */
 const testsByPath = new Map<string, ValueTest>([
   [`${pod}.env`, (item) => isGoMemoryLimit(item) || isSameJson(item, { name: 'GOGC', value: '200' })],
-  [`${pod}.pods.annotations.${auditPolicy.configMapName}`, isOneOf(metadataAuditPolicy)],
-  [
-    `${volumes}.downwardAPI.items.fieldRef.fieldPath`,
-    isOneOf(`metadata.annotations['${auditPolicy.configMapName}']`),
-  ],
+  [`${pod}.pods.annotations.${auditAnnotation}`, isOneOf(metadataAuditPolicy)],
+  [`${volumes}.downwardAPI.items.fieldRef.fieldPath`, isOneOf(`metadata.annotations['${auditAnnotation}']`)],
   [`${volumes}.downwardAPI.items.path`, isFileName],
   [`${volumes}.configMap.items.key`, isFileName],
   [`${volumes}.configMap.items.path`, isFileName],

@@ -1,7 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { ListFromValues, PostInstallStep } from '../../../cluster/needs/prerequisites.ts'
-import { apiServerMountedFiles } from '../../../chart/facts/api-server-files.ts'
-import { readApiServerFlag } from '../../../cluster/topology/api-flags.ts'
+import { apiServerMountedFiles, readApiServerFlag } from '../../../cluster/topology/api-flags.ts'
 import { findApiDnsName } from '../../../cluster/topology/network/api-name.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import {
