@@ -6,6 +6,7 @@ import { type ActionEnvironment, type Question, buildFormState } from './questio
 import { findValuesToSave, restoreSavedValues, type SavedValues } from './saved-values.ts'
 import { updateSetUps } from './update-set-ups.ts'
 import { sortNewHostManifests } from '../set-ups/item-order.ts'
+import { listLostClassPaths } from './decisions.ts'
 
 // Changes the answer to a question without losing the user's settings.
 //
@@ -178,7 +179,9 @@ function buildSavedAnswer(
   newConfig: Config,
   change: AnswerChange,
 ): SavedAnswer {
-  const writtenConfig = simulateAnswer(newConfig, answer, change)
+  // A decided class is saved even if the answer would write it now, because the facts may change until then.
+  const edits = listLostClassPaths(userConfig, newConfig).map((path) => ({ op: 'unset' as const, path }))
+  const writtenConfig = applyPatch(simulateAnswer(newConfig, answer, change), { edits })
   const savedValues = findValuesToSave({ writtenConfig, userConfig }, change.environment)
   // `choice` is the stored name for the ID of the question.
   return { choice: change.question.id, answer, ...savedValues }

@@ -102,3 +102,8 @@ test('a pasted platform replaces our label of a pool, but not a typed one', () =
     { 'karpenter.sh/nodepool': 'infra' },
   ])
 })
+
+test('a typed class returns with its volume, although the facts have changed meanwhile', () => {
+  const external = learn(clicked(typed(eks, classPath, 'gp3'), 'store: external-etcd'), 'three zones')
+  expect(readClass(clicked(external, 'store: deployed-etcd'))).toBe('gp3')
+})

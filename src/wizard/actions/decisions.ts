@@ -77,3 +77,15 @@ export function keepDecidedValues(
   })
   return applyPatch(after, { edits })
 }
+
+const classPaths = [...proposedSettings]
+  .filter((path) => path.endsWith(storageClassId))
+  .map((path) => path.split('.'))
+
+/** Lists where `before` has a decided class, if `after` has no volume to which that class has moved. */
+export function listLostClassPaths(before: Config, after: Config): readonly Path[] {
+  if (classPaths.some((path) => getAtPath(after.overrides, path) !== undefined)) return []
+  return classPaths.filter(
+    (path) => isDecided(before, path) && getAtPath(before.overrides, path) !== undefined,
+  )
+}
