@@ -78,7 +78,9 @@ test('after Forget, what nobody chose follows the next host or platform', () => 
   const forgotten = learn(withSetUps, 'three zones', 'forget')
   for (const host of ['two zones', 'gke'] as const)
     expect(learn(forgotten, host).overrides).toEqual(learn(withSetUps, host).overrides)
-  expect(readClass(clicked(forgotten, 'platform: aks'))).toBe('managed-csi-premium')
+  expect(clicked(forgotten, 'platform: aks').overrides).toEqual(
+    clicked(withSetUps, 'platform: aks').overrides,
+  )
 })
 
 test('facts change no value of a running release', () => {

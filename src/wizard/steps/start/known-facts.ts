@@ -54,13 +54,14 @@ export function keepLostFacts(before: Config, after: Config, patch: ConfigPatch)
     cluster[fact] === null && (patch.host !== undefined || patch.cluster?.[fact] === undefined)
   // Nodes that show no platform are those of another host.
   const platform = isLost('platform') && !host?.nodes ? old.platform : cluster.platform
-  const keepsClasses = platform === old.platform && !host?.storageClasses
+  if (platform !== old.platform) return withNote(after, 'lost-facts', {})
+
   const hadClasses = Boolean(before.host?.storageClasses) || 'storageClass' in readNote(before, 'lost-facts')
   const candidates: Partial<LastKnownFacts> = {
     ...(cluster.platform === null && { platform }),
     ...(isLost('nodes') && { nodeCount: old.nodeCount }),
     ...(isLost('zones') && { zoneCount: old.zoneCount }),
-    ...(keepsClasses &&
+    ...(!host?.storageClasses &&
       (hadClasses || patch.host === null) && {
         storageClass: old.storageClass,
         hasUsableDefaultStorageClass: old.hasUsableDefaultStorageClass,
