@@ -46,13 +46,15 @@ export function buildFormState(
   { getCatalog, renderManifests }: ActionEnvironment,
 ): FormState {
   const catalog = getCatalog(config.chart)
+  let installation: FormView['installation'] = null
   const view: FormView = {
     ...deriveValuesView(config, catalog),
     get manifests() {
       return renderManifests(config)
     },
     get installation() {
-      return buildInstallationModel(config, view)
+      installation ??= buildInstallationModel(config, view)
+      return installation
     },
   }
   return { config, catalog, view }

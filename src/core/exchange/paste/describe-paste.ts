@@ -8,6 +8,7 @@ import type { PastedSnippet, SnippetRepair } from './snippet.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { isBackupJob } from '../../chart/generators/backup-settings.ts'
 import { readEmbeddedManifest, splitManifestTexts } from '../../text/values/manifest-text.ts'
+import { groupLines } from './partial-diff.ts'
 
 export interface PasteSummary {
   readonly headline: string
@@ -83,7 +84,7 @@ function describeSkippedRemovals(
   text: string,
 ): readonly string[] {
   if (diffRemovals.length === 0) return []
-  const [before, after] = [oldText, text].map((side) => groupItems(side.split('\n'), (line) => line.trim()))
+  const [before, after] = [oldText, text].map(groupLines)
   const skippedLines = [...groupItems(diffRemovals, (line) => line)]
     .filter(
       ([line, { length }]) => (before?.get(line)?.length ?? 0) - (after?.get(line)?.length ?? 0) < length,

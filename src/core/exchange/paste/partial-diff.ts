@@ -42,7 +42,7 @@ function findCutValue(node: YamlNode, offset: number): YamlNode | null {
   return child ? findCutValue(child.value, offset) : null
 }
 
-const groupLines = (text: string) => groupItems(text.split('\n'), (line) => line.trim())
+export const groupLines = (text: string) => groupItems(text.split('\n'), (line) => line.trim())
 
 /** Finds a list or block string that would lose lines which the diff does not remove. */
 export function findValueCutByDiff(

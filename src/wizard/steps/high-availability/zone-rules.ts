@@ -4,11 +4,9 @@ import {
   asMap,
   type Config,
   getAtPath,
-  getCorednsLabels,
   isSameJson,
   type Json,
   type JsonObject,
-  parseMinorNumber,
   type Path,
   requiredZoneCount,
   resolveDeploymentMode,
@@ -20,7 +18,7 @@ import { listSavedAnswers, readNote, withNote } from '../../actions/saved-answer
 import { podComponentPaths, type PodComponentId } from '../../form/pod-components.ts'
 import type { ConfigWithView, FormState } from '../../form/step.ts'
 import { hasExactlyKeys, spreadRequired } from '../scheduling/spread-answers.ts'
-import { topologyKeys, updateConstraints } from '../scheduling/topology-spread.ts'
+import { getDnsPodLabels, topologyKeys, updateConstraints } from '../scheduling/topology-spread.ts'
 import { parseValuesOrEmpty } from '../start/starting-point-diff.ts'
 import { syncsWorkloadsToHost } from '../../form/field.ts'
 import { hasDnsPods } from '../../form/conditions.ts'
@@ -201,6 +199,4 @@ export function relabelDnsRules(values: JsonObject, oldChart: string, newChart: 
   return setAtPath(values, getRulesPath('coredns'), rules)
 }
 
-const buildDnsSelector = (chart: string) => ({
-  matchLabels: getCorednsLabels(parseMinorNumber(chart) ?? Infinity),
-})
+const buildDnsSelector = (chart: string) => ({ matchLabels: getDnsPodLabels({ chart }) })

@@ -149,6 +149,6 @@ function getPodLabels(appLabel: string | null, config: Config): JsonObject {
  * Returns the labels of the CoreDNS pods, which do not include the release name. A chart without a version
  * number counts as the newest.
  */
-function getDnsPodLabels({ chart }: Config): JsonObject {
+export function getDnsPodLabels({ chart }: Pick<Config, 'chart'>): JsonObject {
   return getCorednsLabels(parseMinorNumber(chart) ?? Infinity)
 }
