@@ -269,6 +269,7 @@ const layers: readonly {
       'core/chart/render',
       'core/cluster/topology',
       'core/cluster/assumptions',
+      'core/cluster/needs',
       'core/chart/catalog',
       'core/chart/facts',
       'core/cluster/secrets',

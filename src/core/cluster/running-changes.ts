@@ -53,6 +53,7 @@ function toRelease(config: Config, renderedConfig: RenderedConfig): RenderedRele
     deploymentMode: resolveDeploymentMode(config) ?? undefined,
     firstInstalledMinor: null,
     host: config.host,
+    platform: config.cluster.platform,
     isKubeVersionAssumed: config.cluster.kubeVersion === null,
   }
 }

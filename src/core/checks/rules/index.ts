@@ -141,6 +141,8 @@ import { exportedTokenRules } from './access/exported-token.ts'
 import { nonRootRule } from './pods/non-root.ts'
 import { hostLimitRules } from './host-cluster/host-limits.ts'
 import { spreadLabelKeysRule } from './scheduling/spread-label-keys.ts'
+import { corednsCapabilityRule } from './dns/coredns-capability.ts'
+import { writablePathRules } from './pods/writable-paths.ts'
 
 /**
  * Lists all built-in rules. A rule is one check of a vCluster configuration. The order does not matter,
@@ -176,6 +178,7 @@ export const rules: readonly Rule[] = [
   ...corednsReplicaRules,
   ...corednsOverwriteRules,
   ...corednsPodRules,
+  corednsCapabilityRule,
   controlPlaneAntiAffinityRule,
   ...dataVolumeRules,
   ...databaseOperationRules,
@@ -275,6 +278,7 @@ export const rules: readonly Rule[] = [
   secretPlaceholderRule,
   ...runningClusterRules,
   ...securityContextRules,
+  ...writablePathRules,
   nonRootRule,
   ...serviceRules,
   ...sharedHostRules,

@@ -972,7 +972,7 @@ export const cases: readonly Case[] = [
         'controlPlane.statefulSet.security.podSecurityContext.fsGroup': 12345,
       },
     ],
-    effects: ['W api-away choose-the-time'],
+    effects: ['W api-away choose-the-time', 'I fsgroup-not-checked'],
   },
   {
     name: 'k0s late',

@@ -9,10 +9,11 @@ import type { ChangeEffect } from './effect.ts'
 import type { RemedyStepId } from './remedy-steps.ts'
 import { listChangeEffects } from './effects.ts'
 import { buildKubernetesVersionEdit, getKubernetesTagToCarryOver } from './kubernetes-upgrade-path.ts'
-import { type RenderedRelease, readReleaseValue } from './rendered-release.ts'
+import type { RenderedRelease } from './rendered-release.ts'
 import { etcdMigrationDottedPath, getReleaseStore } from './effects/stores.ts'
 import { getReleaseDistro } from './effects/distro-effects.ts'
 import { readKubernetesTag, readEtcdTagWithDigest } from './release-versions.ts'
+import { getContextPaths } from '../topology/pods/host-pods.ts'
 
 // Some changes would damage a running virtual cluster, for example a smaller volume. Each such effect lists
 // the IDs of its "remedy steps", which say what the user must do about it. From those steps, this file
@@ -120,7 +121,7 @@ export function findValueCorrection(
   if (firstStep === 'one-replica') return buildSingleReplicaCorrection()
   if (firstStep === 'keep-kubernetes') return buildKubernetesCorrection(runningRelease, newRelease)
   if (firstStep === 'keep-etcd') return buildEtcdCorrection(runningRelease)
-  if (firstStep === 'set-fsgroup') return buildFsGroupCorrection(newRelease)
+  if (firstStep === 'set-fsgroup') return buildFsGroupCorrection(newRelease, effect)
   // Any other effect is avoided by going back to the running values. The step `keep-value` demands that. For
   // an effect without a correcting step, going back is only an offer, in case the user did not intend the
   // change.
@@ -164,12 +165,12 @@ function formatKeepTagTitle(imageTag: string): string {
 }
 
 /** Sets fsGroup to the ID of the new user, who can then use the existing files. */
-function buildFsGroupCorrection(newRelease: RenderedRelease): ValueCorrection {
-  const securitySection = 'controlPlane.statefulSet.security'
+function buildFsGroupCorrection({ effectiveValues }: RenderedRelease, effect: ChangeEffect): ValueCorrection {
+  const { pod, container } = getContextPaths(effect.affectedComponent ?? 'control-plane')
   const userId =
-    readReleaseValue(newRelease, `${securitySection}.containerSecurityContext.runAsUser`) ??
-    readReleaseValue(newRelease, `${securitySection}.podSecurityContext.runAsUser`)
-  const path = splitDottedPath(`${securitySection}.podSecurityContext.fsGroup`)
+    getAtPath(effectiveValues, [...container, 'runAsUser']) ??
+    getAtPath(effectiveValues, [...pod, 'runAsUser'])
+  const path = [...pod, 'fsGroup']
   return { title: t`Set fsGroup`, edits: [{ op: 'set', path, value: userId ?? null }] }
 }
 

@@ -350,6 +350,10 @@ const kindsByGroup = {
       () => t`The new user usually cannot read or write the existing files.`,
       'set-fsgroup',
     ),
+    'fsgroup-ignored': warning(
+      () => t`The pod may not start again as the new user, because hostPath volumes ignore fsGroup.`,
+      'check-volume-type',
+    ),
     'policies-enforced': warning(() => t`Network policies take effect at once, for running pods too.`),
     'pods-not-synced': warning(
       () => t`Running pods that break the standard keep running, but their status is no longer synced.`,
@@ -362,6 +366,10 @@ const kindsByGroup = {
     ),
     'not-documented': warning(
       () => t`The effect on existing objects is unknown: vCluster does not document it.`,
+    ),
+    'fsgroup-not-checked': info(
+      () =>
+        t`The new user can use the existing files only if the volume applies fsGroup. That is not checked.`,
     ),
     'new-pods-only': info(() => t`Running pods stay as they are. Only new pods are affected.`),
     paused: warning(() => t`With 0 replicas, the API is unavailable. Workloads keep running.`),

@@ -85,6 +85,7 @@ const seriousConsequenceTitles: readonly EffectTitle[] = [
   { effectIds: ['data-left-on-node'], title: () => t`The data is lost if the pod changes its node` },
   { effectIds: ['etcd-too-old-for-36'], title: () => t`etcd needs an intermediate upgrade` },
   { effectIds: ['quota-blocks-rollout'], title: () => t`The quota blocks the rollout` },
+  { effectIds: ['fsgroup-ignored'], title: () => t`The pods may not start again as another user` },
   { effectIds: ['paused'], title: () => t`The control plane stops` },
   { effectIds: ['tenant-pods-recreated'], title: () => t`All workload pods are recreated` },
   conversionTitle,

@@ -14,6 +14,7 @@ export const remedyStepIds = [
   // Prepare the upgrade.
   'check-zones',
   'check-data-node',
+  'check-volume-type',
   'one-minor-at-a-time',
   'convert-before-033', // Convert k3s to k8s with chart 0.32.
   'newest-etcd-35-first', // Install the latest etcd 3.5 before 3.6.

@@ -9,6 +9,7 @@ import { parseMinorNumber, toMinor } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import type { HostFacts } from '../host/host-facts.ts'
+import type { Platform } from '../../chart/facts/platform.ts'
 
 // The type of a rendered release, and the functions that read its values and objects.
 
@@ -31,6 +32,7 @@ export interface RenderedRelease {
   readonly topology: Topology
   /** What was read from the host cluster while the old release ran. */
   readonly host?: HostFacts | null | undefined
+  readonly platform?: Platform | null
   /** Missing if the control plane runs as pods. */
   readonly deploymentMode?: DeploymentMode | undefined
   /** The chart minor (`0.30`) of the first installation; missing if unknown. */

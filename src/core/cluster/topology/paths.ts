@@ -41,6 +41,7 @@ export const valuePaths = {
   corednsReplicas: splitDottedPath('controlPlane.coredns.deployment.replicas'),
   k8sDistro: splitDottedPath('controlPlane.distro.k8s'),
   podDisruptionBudget: splitDottedPath('controlPlane.advanced.podDisruptionBudget'),
+  podSecurityStandard: splitDottedPath('policies.podSecurityStandard'),
   hostManifests: splitDottedPath('experimental.deploy.host.manifests'),
   hostManifestsTemplate: splitDottedPath('experimental.deploy.host.manifestsTemplate'),
 }

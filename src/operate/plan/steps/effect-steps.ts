@@ -26,6 +26,7 @@ import {
   buildRemoveMigrationFlagBlocks,
   buildDeleteEtcdClaimsBlocks,
 } from './effect-step-blocks.ts'
+import { hostPathColumns } from '../../../core/cluster/changes/index.ts'
 
 // Some effects of an upgrade need manual work. For example, a larger disk requires that the volume claims are
 // expanded first. Each effect names the steps that it needs, and this file has the title and the commands of
@@ -69,6 +70,16 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
           ['--output', 'wide'],
         ),
         t`Select the NODE of the store with kubernetes.io/hostname in the node selector of the new values.`,
+      ),
+    ],
+  },
+  'check-volume-type': {
+    title: () => t`Check that the new user can use the volumes`,
+    blocks: () => [
+      runbookBlock.titledCommand(
+        t`List the hostPath of each volume`,
+        buildShellCommand('kubectl get', 'persistentvolumes', ['--output', hostPathColumns]),
+        t`You should see no HOST_PATH for the claims of this release. Otherwise, keep the old user, or give those folders to the new user on their nodes, with chown -R, while the pods are stopped.`,
       ),
     ],
   },

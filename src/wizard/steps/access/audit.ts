@@ -2,6 +2,8 @@ import {
   createConfigMapCheckLister,
   apiServerMountedFiles,
   metadataAuditPolicy,
+  auditLogPaths,
+  unreachableAuditLogSize,
   readApiServerFlag,
   resolveDeploymentMode,
   type JsonObject,
@@ -40,22 +42,7 @@ const annotationVolumeSource = {
   },
 }
 
-// There are two ways to get the audit events into the log of the pod, and each has a drawback.
-
-/**
- * This log path is the container's own stdout. The events arrive intact, but some container runtimes let only
- * root open this path. The API server then does not start.
- */
-const containerStdoutPath = '/proc/1/fd/1'
-
-/**
- * This log path is the API server's stdout, and always works. But vCluster reformats the lines on that
- * stdout, which breaks the JSON of audit events. Tested with 0.36.1.
- */
-const apiServerStdoutPath = '-'
-
-/** A limit for `--audit-log-maxsize` that is so large that the log is never rotated. */
-const unreachableSizeMegabytes = '1000000000'
+const { containerStdout: containerStdoutPath, apiServerStdout: apiServerStdoutPath } = auditLogPaths
 
 /**
  * Selects the settings of the policy: its annotation, and the flag, volume and mount of its file. These three
@@ -145,7 +132,7 @@ function chooseLogPath({ config, view }: FormState): string {
  * never reached. For other paths, the empty text removes the limit.
  */
 function withLogPath(values: JsonObject, logPath: string): JsonObject {
-  const maxSize = logPath === containerStdoutPath ? unreachableSizeMegabytes : ''
+  const maxSize = logPath === containerStdoutPath ? unreachableAuditLogSize : ''
   const valuesWithPath = withApiServerFlag(values, logPathFlag, logPath)
   return withApiServerFlag(valuesWithPath, '--audit-log-maxsize', maxSize)
 }

@@ -4,7 +4,7 @@ import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { buildRestrictedLevelFix, findWorkloadsRejectedByLevel } from './rejected-workloads.ts'
+import { addRestrictedLevelAdvice, findWorkloadsRejectedByLevel } from './rejected-workloads.ts'
 import { formatExcludeCommand, listSafeguardChecks } from '../../../cluster/needs/aks-safeguards.ts'
 import { isAksAutomatic } from '../../../cluster/host/host-cluster.ts'
 import { buildExampleNode } from './host-nodes.ts'
@@ -89,8 +89,7 @@ export const admissionRules: readonly Rule[] = [
       const finding = reportAtPlatformField(
         t`If the host cluster enforces the Pod Security level "restricted", as RKE2 does with "profile: cis", it rejects the ${rejectedWorkload.podsDisplayName}.`,
       )
-      const restrictFix = buildRestrictedLevelFix(context)
-      return [restrictFix ? { ...finding, fix: restrictFix } : finding]
+      return [addRestrictedLevelAdvice(finding, rejectedWorkload, context)]
     },
     examples: {
       bad: [

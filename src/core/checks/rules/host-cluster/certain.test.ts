@@ -9,6 +9,9 @@ import { buildRuleInput } from '../../rule-input.ts'
 import { buildExampleConfig } from '../../engine/example-config.ts'
 import { runRules } from '../../engine/findings.ts'
 import type { RuleExample } from '../../engine/rule.ts'
+import { buildRestrictedSecurityContexts } from '../../../chart/facts/restricted-contexts.ts'
+import { buildBackupJobManifest, defaultBackupJob } from '../../../chart/generators/backup-job.ts'
+import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 
 const version = await loadChartOfMinor('0.36')
 
@@ -116,4 +119,35 @@ test('the store is named once, and not at all if a template chooses it', () => {
     messagesOf({ cluster: { intent: 'production' } }).filter((line) => line.includes('sqlite')),
   ).toHaveLength(1)
   expect(messagesOf({}, true).filter((line) => line.includes(' stor'))).toEqual([])
+})
+
+const level = { 'policies.podSecurityStandard': 'privileged' }
+const job = buildBackupJobManifest({ ...defaultBackupJob, store: 'sqlite' })
+const jobPath = 'experimental.deploy.host.manifestsTemplate'
+
+test.each<[JsonObject, RegExp]>([
+  [{}, /^dns .*CoreDNS pods \(seccompProfile\)\. fix$/],
+  [{ ...level, [jobPath]: job }, /^$/],
+  [{ 'controlPlane.coredns.embedded': true }, /^$/],
+  [{ 'controlPlane.coredns.overwriteManifests': 'kind: Deployment' }, /^$/],
+  [{ ...level, 'controlPlane.coredns.security.podSecurityContext.fsGroup': 1 }, /^dns .*seccompProfile/],
+  [{ ...level, [jobPath]: job.replace('drop: [ALL]', '') }, /^nothing .*backup job.*manifestsTemplate\.$/],
+  [
+    { ...level, 'controlPlane.statefulSet.sidecarContainers': [{ name: 'a', image: 'a' }] },
+    /^api .*sidecarContainers\[0]\.securityContext\.$/,
+  ],
+])('"restricted" judges every pod beside a compliant control plane: %#', (settings, expected) => {
+  const security = buildRestrictedSecurityContexts({ userId: 1 })
+  const overrides = nestedValues({
+    'controlPlane.statefulSet.security': security,
+    'controlPlane.distro.k8s.securityContext': security.containerSecurityContext,
+    ...settings,
+  })
+  const lines = found({
+    overrides,
+    host: { namespaces: [{ name: 'vcluster-my-vcluster', enforce: 'restricted' }] },
+  })
+    .filter(({ rule }) => rule === 'namespace-rejects-pods')
+    .map(({ stops = 'nothing', message, fix }) => `${stops} ${message}${fix ? ' fix' : ''}`)
+  expect(lines.join('\n')).toMatch(expected)
 })

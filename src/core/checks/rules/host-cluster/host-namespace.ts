@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { HostFacts } from '../../../cluster/host/host-facts.ts'
-import { buildRestrictedLevelFix, findWorkloadsRejectedByLevel } from './rejected-workloads.ts'
+import { addRestrictedLevelAdvice, findWorkloadsRejectedByLevel } from './rejected-workloads.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { formatQuotaAmount, computeQuotaOverhead } from '../isolation/quota-overhead.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
@@ -97,12 +97,15 @@ function checkPodSecurityLevel(context: RuleContext): readonly RawFinding[] {
   const { host, release } = context
   const namespace = host?.namespaces?.find(({ name }) => name === release.namespace)
   const level = namespace?.enforce ?? ''
-  return findWorkloadsRejectedByLevel(context, level).map(({ podsDisplayName, faults }) => {
+  return findWorkloadsRejectedByLevel(context, level).map((workload) => {
+    const { podsDisplayName, faults, stops } = workload
     const finding = reportAtNamespaceField(
       t`${release.namespace} enforces the Pod Security level ${level}, which rejects the ${podsDisplayName} (${faults.join(', ')}).`,
     )
-    const restrictFix = level === 'restricted' ? buildRestrictedLevelFix(context) : null
-    return restrictFix ? { ...finding, fix: restrictFix } : finding
+    return {
+      ...(level === 'restricted' ? addRestrictedLevelAdvice(finding, workload, context) : finding),
+      stops,
+    }
   })
 }
 

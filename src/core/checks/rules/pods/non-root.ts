@@ -4,7 +4,7 @@ import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { Rule, RuleContext, RawFinding, RuleExample } from '../../engine/rule.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { fix, editValue } from '../../engine/fixes.ts'
-import { findInitSecurityContextPath } from './security-context.ts'
+import { findInitSecurityContextPath } from '../../../cluster/topology/pods/host-pods.ts'
 import { t } from '../../../../i18n/index.ts'
 
 // With runAsNonRoot, the kubelet refuses each container whose user is root. Both settings of a container

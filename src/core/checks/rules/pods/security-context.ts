@@ -1,5 +1,4 @@
 import { t } from '../../../../i18n/index.ts'
-import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listVolumeClaimSettings } from '../../../cluster/topology/volumes.ts'
 import type { Edit } from '../../../config.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
@@ -9,6 +8,7 @@ import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/ru
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import { joinNamesWithAnd, toShortText } from '../../engine/wording.ts'
 import { listOpenShiftRoleRules } from '../../../chart/facts/openshift.ts'
+import { findInitSecurityContextPath, getContextPaths } from '../../../cluster/topology/pods/host-pods.ts'
 
 // These rules check the security contexts of the control plane and etcd: which user they run as, and whether
 // each field is set at the right level (pod or container).
@@ -30,14 +30,8 @@ interface RootContainers {
   readonly edits: readonly Edit[]
 }
 
-const controlPlaneSecurity: SecurityPaths = {
-  pod: [...valuePaths.controlPlaneStatefulSet, 'security', 'podSecurityContext'],
-  container: [...valuePaths.controlPlaneStatefulSet, 'security', 'containerSecurityContext'],
-}
-const etcdSecurity: SecurityPaths = {
-  pod: [...valuePaths.etcdStatefulSet, 'security', 'podSecurityContext'],
-  container: [...valuePaths.etcdStatefulSet, 'security', 'containerSecurityContext'],
-}
+const controlPlaneSecurity = getContextPaths('control-plane')
+const etcdSecurity = getContextPaths('etcd')
 const containerUserPath = [...controlPlaneSecurity.container, 'runAsUser']
 const podSecurityStandardPath = splitDottedPath('policies.podSecurityStandard')
 const rootlessDocs = 'loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/rootless-mode.mdx'
@@ -304,14 +298,6 @@ function checkMisplacedFields(
   return findings
 }
 
-/** Returns the path of the init containers' security context, which is a setting of the distribution. */
-export function findInitSecurityContextPath(values: JsonObject): Path {
-  const distro = ['k3s', 'k0s'].find((name) =>
-    read.isTrue(values, ['controlPlane', 'distro', name, 'enabled']),
-  )
-  return ['controlPlane', 'distro', distro ?? 'k8s', 'securityContext']
-}
-
 /** The setting of the container overrides that of the pod. */
 function readEffectiveUserId(values: JsonObject, { pod, container }: SecurityPaths): number {
   return readUserId(values, container) ?? readUserId(values, pod) ?? rootUserId
@@ -321,8 +307,9 @@ function readUserId(values: JsonObject, securityPath: Path): number | null {
   return read.number(values, [...securityPath, 'runAsUser'])
 }
 
+/** A read-only root says nothing about the user. */
 function hasSettings(values: JsonObject, sectionPath: Path): boolean {
-  return Object.keys(read.object(values, sectionPath)).length > 0
+  return Object.keys(read.object(values, sectionPath)).some((key) => key !== 'readOnlyRootFilesystem')
 }
 
 function securityExample(security: JsonObject, otherSettings: JsonObject = {}): RuleExample {

@@ -355,9 +355,9 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'rootless-switch',
-    effects: ['files-of-another-user'],
-    title: 'The control plane would run as a different user',
-    why: 'Existing files belong to the old user. With fsGroup, the kubelet makes them readable and writable for the new one when it mounts the volume.',
+    effects: ['files-of-another-user', 'fsgroup-ignored', 'fsgroup-not-checked'],
+    title: 'The control plane or etcd would run as another user',
+    why: 'Existing files belong to the old user. With fsGroup, the kubelet makes them readable and writable for the new one when it mounts the volume, but not on a hostPath.',
     docs: ['kubernetes/website content/en/docs/tasks/configure-pod-container/security-context.md'],
     badExamples: [
       upgradeExample({

@@ -4,7 +4,7 @@ import { findDataLocation } from '../../topology/data-location.ts'
 import type { Store } from '../../topology/topology.ts'
 import type { Workload } from '../../topology/workloads.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { isSameJson, getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
+import { isSameJson, splitDottedPath } from '../../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
 import type { EffectId } from '../effect-kinds.ts'
 import { listApproximatedChartVersions } from '../image-versions.ts'
@@ -16,6 +16,7 @@ import {
   type RenderedRelease,
 } from '../rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
+import { listFileOwnerEffects } from './file-owners.ts'
 
 // Predicts which pods restart when a running release is replaced by a new one, and whether the API stays
 // available. In the IDs of effects, `away` is a short interruption, and `down` an outage that lasts.
@@ -33,8 +34,6 @@ const fatalEffectIds: readonly EffectId[] = [
 const effectIdsThatStopOldPods: readonly EffectId[] = ['service-removed', 'account-removed']
 
 const placementKeys = ['nodeSelector', 'affinity', 'tolerations', 'topologySpreadConstraints']
-const securitySection = 'controlPlane.statefulSet.security'
-const rootUserId = 0
 
 /**
  * Lists the effects of a change on the pods of the control plane and of etcd. `otherEffects` are the effects
@@ -56,6 +55,7 @@ export function listRestartEffects(
       fatalEffects,
     ),
     ...listVolumeAccessEffects(oldControlPlane, newControlPlane),
+    ...listFileOwnerEffects(oldRelease, newRelease),
     ...listRolloutQuotaEffects(oldControlPlane, newRelease),
     ...listEtcdRestartEffects(oldRelease, newRelease),
   ]
@@ -145,10 +145,7 @@ function listVolumeAccessEffects(
 ): readonly ChangeEffect[] {
   if (!hasReplicas(oldWorkload) || !hasReplicas(newWorkload)) return []
   if (!hasDataOnClaim(oldWorkload) || !hasDataOnClaim(newWorkload)) return []
-  return [
-    ...listPlacementEffects(oldWorkload.podSpec, newWorkload.podSpec),
-    ...listFileOwnerEffects(oldWorkload.podSpec, newWorkload.podSpec),
-  ]
+  return listPlacementEffects(oldWorkload.podSpec, newWorkload.podSpec)
 }
 
 function hasDataOnClaim(workload: Workload): boolean {
@@ -164,25 +161,4 @@ function listPlacementEffects(oldPod: JsonObject, newPod: JsonObject): readonly 
   if (changedKeys.length === 0) return []
   const changedPaths = changedKeys.map((key) => splitDottedPath(`controlPlane.statefulSet.scheduling.${key}`))
   return [createEffect('placement-changed', changedPaths)]
-}
-
-/**
- * A new user other than root may lack access to the files. With fsGroup, the kubelet makes them readable and
- * writable for the group.
- */
-function listFileOwnerEffects(oldPod: JsonObject, newPod: JsonObject): readonly ChangeEffect[] {
-  const newUserId = readUserId(newPod)
-  const hasFsGroup = getAtPath(newPod, splitDottedPath('securityContext.fsGroup')) !== undefined
-  const canAccessFiles = newUserId === readUserId(oldPod) || newUserId === rootUserId || hasFsGroup
-  if (canAccessFiles) return []
-  const paths = [
-    splitDottedPath(`${securitySection}.containerSecurityContext.runAsUser`),
-    splitDottedPath(securitySection),
-  ]
-  return [createEffect('files-of-another-user', paths)]
-}
-
-function readUserId(pod: JsonObject): number {
-  const containerUserId = getAtPath(pod, splitDottedPath('containers.0.securityContext.runAsUser'))
-  return Number(containerUserId ?? getAtPath(pod, splitDottedPath('securityContext.runAsUser')) ?? rootUserId)
 }

@@ -35,6 +35,8 @@ function isGoMemoryLimit(variable: Json): boolean {
   return matches(/^\d{1,7}MiB$/)(value) && isSameJson(variable, { name: 'GOMEMLIMIT', value })
 }
 
+const isFixedVariable = isOneOf({ name: 'GOGC', value: '200' }, { name: 'HOME', value: '/tmp' })
+
 const auditAnnotation = 'api-audit-policy'
 const pod = 'controlPlane.statefulSet'
 const volumes = `${pod}.persistence.addVolumes`
@@ -43,7 +45,7 @@ const isDockerDataVolume = matches(/^[a-z0-9-]{1,80}-data:\/opt\/local-path-prov
 
 /** By the whole path, without list indices. */
 const testsByPath = new Map<string, ValueTest>([
-  [`${pod}.env`, (item) => isGoMemoryLimit(item) || isSameJson(item, { name: 'GOGC', value: '200' })],
+  [`${pod}.env`, (item) => isGoMemoryLimit(item) || isFixedVariable(item)],
   [`${pod}.pods.annotations.${auditAnnotation}`, isOneOf(metadataAuditPolicy)],
   [`${volumes}.downwardAPI.items.fieldRef.fieldPath`, isOneOf(`metadata.annotations['${auditAnnotation}']`)],
   [`${volumes}.downwardAPI.items.path`, isFileName],

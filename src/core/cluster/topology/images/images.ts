@@ -117,7 +117,11 @@ function listImagesAddedAtRunTime(installation: RenderedInstallation): readonly 
   return images
 }
 
-export function chooseCoreDnsImage({ values, catalog, cluster }: RenderedInstallation): string {
+export function chooseCoreDnsImage({
+  values,
+  catalog,
+  cluster,
+}: Omit<RenderedInstallation, 'manifests'>): string {
   const customImage = read.string(values, [...valuePaths.coredns, 'deployment', 'image'])
   if (customImage) return customImage
   // A chart version that cannot be parsed counts as the newest one.
@@ -125,6 +129,20 @@ export function chooseCoreDnsImage({ values, catalog, cluster }: RenderedInstall
   const kubeMinor = resolveTenantKubernetesVersion({ values, chartMinor, catalog, cluster }).kubeMinor
   const knownVersion = kubeMinor === null ? undefined : coreDnsVersions[kubeMinor]
   return `coredns/coredns:${knownVersion ?? newestCoreDnsVersion}`
+}
+
+const firstMinorWithExplicitRegistry = 35
+
+/** Returns the image of CoreDNS as its pod on the host cluster has it. */
+export function resolveSyncedCorednsImage(installation: RenderedInstallation): string {
+  const { values, catalog } = installation
+  const isCustom = read.string(values, [...valuePaths.coredns, 'deployment', 'image']) !== ''
+  const namesDockerHub =
+    !isCustom && (parseMinorNumber(catalog.minor) ?? Infinity) >= firstMinorWithExplicitRegistry
+  const registry =
+    read.string(values, defaultRegistrySettingPath).replace(/\/$/, '') || (namesDockerHub ? 'docker.io' : '')
+  const image = [registry, chooseCoreDnsImage(installation)].filter(Boolean).join('/')
+  return read.string(values, ['sync', 'toHost', 'pods', 'translateImage', image]) || image
 }
 
 /** Returns `REPOSITORY:TAG` of an image that is set as a string or in parts. */

@@ -9,7 +9,7 @@ import type { NamespaceLimits, NamespaceQuota } from './namespace-limits.ts'
 import { type QuotaConsumer, listQuotaConsumers, normaliseQuotaKey } from './quota-usage.ts'
 import { type ReleasePart, findClaimSetting, findContainerSetting, findPartSetting } from './part-settings.ts'
 import { convertBillionthsToNumber, formatExactQuantity } from '../../../text/kubernetes/exact-quantities.ts'
-import { formatPath, read } from '../../../text/values/tree.ts'
+import { formatPath } from '../../../text/values/tree.ts'
 import { groupItems } from '../../../text/values/group-by.ts'
 import { readExactAmounts, readWrittenResources } from './pod-resources.ts'
 import { t } from '../../../../i18n/index.ts'
@@ -34,9 +34,7 @@ export function findHostRejections(
 ): readonly HostRejection[] {
   if (![...limits.limitRanges, ...limits.quotas].some(({ isFromHost }) => isFromHost)) return []
   const rejections = listQuotaConsumers(objects, values, limits.namespace)
-    .filter(
-      ({ part, replicas }) => replicas > 0 && !(part === 'coredns' && hasCustomCorednsManifests(values)),
-    )
+    .filter(({ replicas, isEstimated }) => replicas > 0 && !isEstimated)
     .flatMap((consumer) => [...checkPod(consumer, values, limits), ...checkClaims(consumer, values, limits)])
   // Several bounds often reject one amount, and older charts have several init containers with one setting.
   const rejectionsBySetting = groupItems(rejections, ({ consumer, path }) =>
@@ -44,9 +42,6 @@ export function findHostRejections(
   )
   return [...rejectionsBySetting.values()].flatMap((group) => group.slice(0, 1))
 }
-
-export const hasCustomCorednsManifests = (values: JsonObject): boolean =>
-  read.string(values, [...valuePaths.coredns, 'overwriteManifests']) !== ''
 
 function checkPod(
   consumer: QuotaConsumer,

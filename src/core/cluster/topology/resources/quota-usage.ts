@@ -12,24 +12,15 @@ import {
 } from '../../../text/kubernetes/pod-usage.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
 import { isPolicyRendered, policyEnabledPaths, containerResourceNames } from './resources.ts'
-import { findCorednsSyncedToHost, readAsWorkload, type Workload } from '../workloads.ts'
+import type { Workload } from '../workloads.ts'
 import { listBackupVolumeClaims } from '../host-manifests.ts'
 import { readExactAmounts, readPodResources } from './pod-resources.ts'
-import { type ReleasePart, identifyReleasePart } from './part-settings.ts'
+import type { ReleasePart } from './part-settings.ts'
 import { countObjectsForQuota } from '../../../text/kubernetes/object-usage.ts'
+import { listHostPods } from '../pods/host-pods.ts'
 
 // The pods and volume claims of the virtual cluster itself count against the ResourceQuota of its namespace.
 // This file computes how much of the quota they use.
-
-/** Jobs count as running, because Kubernetes rejects their pods if the quota has no room for them. */
-const kindsWithPods: ReadonlySet<unknown> = new Set([
-  'StatefulSet',
-  'Deployment',
-  'ReplicaSet',
-  'Pod',
-  'Job',
-  'CronJob',
-])
 
 const containerQuotaKeys = ['requests', 'limits'].flatMap((field) =>
   containerResourceNames.map((resource) => `${field}.${resource}`),
@@ -70,6 +61,7 @@ export interface QuotaConsumer {
   readonly workload: Workload | null
   readonly claims: readonly JsonObject[]
   readonly replicas: number
+  readonly isEstimated?: boolean
 }
 
 export function listQuotaConsumers(
@@ -78,14 +70,15 @@ export function listQuotaConsumers(
   namespace: string,
 ): readonly QuotaConsumer[] {
   const objects = renderedObjects.filter((object) => isInReleaseNamespace(object, namespace))
-  const workloads = objects.filter(({ kind }) => kindsWithPods.has(kind)).map(readAsWorkload)
-  const coredns = findCorednsSyncedToHost(values)
-  if (coredns) workloads.push(coredns)
+  // Jobs count as running, because Kubernetes rejects their pods if the quota has no room for them. The
+  // number of a DaemonSet's pods is unknown.
+  const pods = listHostPods(objects, values).filter(({ workload }) => workload.kind !== 'DaemonSet')
   // The name of the backup claim does not matter here.
   const anyReleaseName = ''
   return [
-    ...workloads.map((workload) => ({
-      part: identifyReleasePart(workload),
+    ...pods.map(({ part, workload, isEstimated }) => ({
+      part,
+      isEstimated,
       name: workload.name,
       workload,
       claims: workload.claimTemplates,

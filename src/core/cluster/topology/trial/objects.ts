@@ -1,13 +1,13 @@
 import { type Json, type JsonObject, isObject } from '../../../text/json.ts'
-import { type Labels, type Workload, listObjectsOfManifests, readAsWorkload } from '../workloads.ts'
+import { type Labels, type Workload, listObjectsOfManifests } from '../workloads.ts'
 import type { Manifest } from '../../../chart/render/chart.ts'
 import type { Release } from '../../../config.ts'
-import type { RenderedInstallation } from '../images/images.ts'
+import { type RenderedInstallation, resolveSyncedCorednsImage } from '../images/images.ts'
 import { type TrialName, formatTrialName, trialLabelKey } from './names.ts'
 import { addDefaultResources } from '../resources/pod-resources.ts'
-import { buildCorednsForTrial } from './coredns-pod.ts'
+import { type HostPod, listHostPods } from '../pods/host-pods.ts'
 import { getAtPath, read, setAtPath } from '../../../text/values/tree.ts'
-import { identifyReleasePart, releaseParts } from '../resources/part-settings.ts'
+import { releaseParts } from '../resources/part-settings.ts'
 import { isInReleaseNamespace } from '../resources/quota-usage.ts'
 import { listBackupVolumeClaims } from '../host-manifests.ts'
 import { matchesLabelSelector } from '../scheduling/selector.ts'
@@ -21,16 +21,6 @@ interface Draft {
   readonly source: string
   readonly object: JsonObject
 }
-
-const workloadKinds = new Set([
-  'StatefulSet',
-  'Deployment',
-  'ReplicaSet',
-  'DaemonSet',
-  'Job',
-  'CronJob',
-  'Pod',
-])
 
 /** Returns no objects if the chart is not rendered. */
 export function buildTrialManifests(
@@ -88,7 +78,7 @@ function listDrafts(installation: RenderedInstallation, objects: readonly JsonOb
   const { manifests, values } = installation
   // The release's own LimitRange does not exist yet, but the real pods will get its defaults.
   const { limitRanges, namespace } = resolveNamespaceLimits(objects, null)
-  const draftWorkload = (workload: Workload, source: string): readonly Draft[] => {
+  const draftWorkload = ({ workload, part }: HostPod, source: string): readonly Draft[] => {
     const ranges = isInReleaseNamespace(workload.object, namespace) ? limitRanges : []
     const ownNamespace = read.string(workload.object, ['metadata', 'namespace'])
     // A StatefulSet uses the last of several templates with the same name.
@@ -96,24 +86,30 @@ function listDrafts(installation: RenderedInstallation, objects: readonly JsonOb
       workload.claimTemplates.map((claim) => [getAtPath(claim, ['metadata', 'name']), claim]),
     )
     const claimTemplates = [...templatesByName.values()]
+    const containers = workload.containers.map((container) =>
+      part === 'coredns' ? { ...container, image: resolveSyncedCorednsImage(installation) } : container,
+    )
     return [
-      buildPod(addDefaultResources({ ...workload, claimTemplates }, ranges), objects),
+      buildPod(addDefaultResources({ ...workload, containers, claimTemplates }, ranges), objects),
       ...claimTemplates.map(buildClaim),
     ].map((object) => ({
-      part: identifyReleasePart(workload),
+      part,
       source,
       object: setAtPath(object, ['metadata', 'namespace'], ownNamespace),
     }))
   }
+  const pods = listHostPods(objects, values).filter(({ isEstimated }) => !isEstimated)
+  const podsByObject = new Map(pods.map((pod) => [pod.workload.object, pod]))
   const renderedDrafts = manifests.flatMap(({ source, object }): readonly Draft[] => {
     if (!object) return []
     const kind = read.string(object, ['kind'])
-    if (workloadKinds.has(kind)) return draftWorkload(readAsWorkload(object), source)
+    const pod = podsByObject.get(object)
+    if (pod) return draftWorkload(pod, source)
     if (kind === 'PersistentVolumeClaim') return [{ part: 'other', source, object: buildClaim(object) }]
     const isRole = /^(Cluster)?Role$/.test(kind) && read.string(object, ['apiVersion']).startsWith('rbac.')
     return isRole ? [{ part: 'role', source, object }] : []
   })
-  const coredns = buildCorednsForTrial(installation)
+  const coredns = pods.find(({ part }) => part === 'coredns')
   return [
     ...renderedDrafts,
     ...(coredns ? draftWorkload(coredns, 'coredns') : []),

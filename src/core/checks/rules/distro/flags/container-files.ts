@@ -3,9 +3,11 @@ import type { JsonObject } from '../../../../text/json.ts'
 import { getAtPath, read } from '../../../../text/values/tree.ts'
 import type { RuleContext } from '../../../engine/rule.ts'
 import { listChartMountFolders } from '../../persistence/pod-volumes.ts'
+import { getContextPaths, listHostPods } from '../../../../cluster/topology/pods/host-pods.ts'
+import { listObjectsRenderedWithoutPlaceholders } from '../../manifests/rendered-objects.ts'
 
 // Works out from the volumes and mounts in the values whether a file is missing in the container of the
-// control plane. In case of doubt, the file counts as present.
+// control plane, or cannot be written. In case of doubt, the file counts as present and writable.
 
 /**
  * Why the container lacks a file: no mount contains its path, the path is the root folder of a volume instead
@@ -42,15 +44,51 @@ const folderVolumeTypes = ['configMap', 'secret', 'projected', 'downwardAPI']
  * it.
  */
 export function findMissingFileCause(context: RuleContext, filePath: string): MissingFileCause | null {
-  const mount = findDeepestMount(context.values, filePath)
+  const mount = findDeepestMount(read.objectList(context.values, valuePaths.addVolumeMounts), filePath)
   if (mount) return findCauseInMount(context, mount, filePath)
   return isProvidedByImageOrChart(context, filePath) ? null : { kind: 'no-mount' }
 }
 
-/** Of the user's mounts that contain the file, the deepest one counts. */
-function findDeepestMount(values: JsonObject, filePath: string): JsonObject | undefined {
-  const [deepestMount] = read
-    .objectList(values, valuePaths.addVolumeMounts)
+/** Matches an absolute path without a variable or a template, such as `/etc/audit/policy.yaml`. */
+const literalAbsolutePathPattern = /^\/[^${]*$/
+/** Matches `//`, `/./` and `/../`. */
+const unnormalisedSegmentPattern = /\/\.{0,2}\//
+
+export const isComparablePath = (filePath: string): boolean =>
+  literalAbsolutePathPattern.test(filePath) && !unnormalisedSegmentPattern.test(filePath)
+
+/** Says why the container cannot write to this path. Returns null if it can or may. */
+export function findWriteObstacle(
+  context: RuleContext,
+  filePath: string,
+): 'read-only-mount' | 'read-only-root' | 'not-root' | null {
+  const pods = listHostPods(listObjectsRenderedWithoutPlaceholders(context), context.values)
+  const workload = pods.find(({ part }) => part === 'control-plane')?.workload
+  const container = workload?.containers.find(({ name }) => name === 'syncer')
+  const isBuiltIn = builtInFolders.some((folder) => filePath.startsWith(folder))
+  if (!container || !isComparablePath(filePath) || isBuiltIn) return null
+  const mount = findDeepestMount(read.objectList(container, ['volumeMounts']), filePath)
+  if (mount) {
+    const volume = read.objectList(workload?.podSpec, ['volumes']).find(({ name }) => name === mount['name'])
+    const isReadOnly = mount['readOnly'] === true || folderVolumeTypes.some((type) => volume?.[type])
+    return isReadOnly ? 'read-only-mount' : null
+  }
+  if (read.isTrue(container, ['securityContext', 'readOnlyRootFilesystem'])) return 'read-only-root'
+  return isControlPlaneNonRoot(context) && !isInFolder(filePath, '/var/tmp') ? 'not-root' : null
+}
+
+export function isControlPlaneNonRoot({ values, cluster }: RuleContext): boolean {
+  const { pod, container } = getContextPaths('control-plane')
+  const readField = (key: string) =>
+    getAtPath(values, [...container, key]) ?? getAtPath(values, [...pod, key])
+  const userId = readField('runAsUser')
+  if (typeof userId === 'number') return userId !== 0
+  return cluster.platform === 'openshift' || readField('runAsNonRoot') === true
+}
+
+/** Of the mounts that contain the file, the deepest one counts. */
+function findDeepestMount(mounts: readonly JsonObject[], filePath: string): JsonObject | undefined {
+  const [deepestMount] = mounts
     .filter((mount) => readMountPath(mount) !== '' && isInFolder(filePath, readMountPath(mount)))
     .toSorted((a, b) => readMountPath(b).length - readMountPath(a).length)
   return deepestMount

@@ -4,7 +4,7 @@ import type { JsonArray, JsonObject } from '../../../../text/json.ts'
 import { read } from '../../../../text/values/tree.ts'
 import { editList, fix, toValidObjectName } from '../../../engine/fixes.ts'
 import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
-import { findMissingFileCause, type MissingFileCause } from './container-files.ts'
+import { findMissingFileCause, isComparablePath, type MissingFileCause } from './container-files.ts'
 import {
   buildRemoveFlagEdit,
   type ComponentFlag,
@@ -37,10 +37,6 @@ const repeatableFlags = ['service-account-key-file', 'tls-sni-cert-key']
 
 /** Matches the flags whose file is no secret, such as `audit-policy-file` and `client-ca-file`. */
 const nonSecretFlagPattern = /^audit-policy|ca-?file$|authority$/
-/** Matches an absolute path without a variable or a template, such as `/etc/audit/policy.yaml`. */
-const literalAbsolutePathPattern = /^\/[^${]*$/
-/** Matches `//`, `/./` and `/../`. */
-const unnormalisedSegmentPattern = /\/\.{0,2}\//
 /** Matches the official images, such as `loft-sh/vcluster-pro`. */
 const officialRepositoryPattern = /(?:^|\/)vcluster(?:-pro|-oss)?(?:-fips)?$/
 
@@ -137,9 +133,7 @@ function listFilePaths({ name, text }: ComponentFlag): readonly string[] {
   // `text` has the form `--name=value`, even if the name and the value are two items in the values.
   const value = text.slice(text.indexOf('=') + 1)
   const filePaths = name === 'tls-sni-cert-key' ? parseSniFilePaths(value) : [value]
-  return filePaths.filter(
-    (filePath) => literalAbsolutePathPattern.test(filePath) && !unnormalisedSegmentPattern.test(filePath),
-  )
+  return filePaths.filter(isComparablePath)
 }
 
 function isFileFlag(name: string): boolean {
@@ -208,7 +202,7 @@ function buildMountFix(context: RuleContext, flag: ComponentFlag, filePath: stri
 }
 
 /** Names a new volume after its flag, and appends a number if that name is taken. */
-function chooseVolumeName(values: JsonObject, flag: ComponentFlag): string {
+export function chooseVolumeName(values: JsonObject, flag: ComponentFlag): string {
   const takenNames = read.objectList(values, valuePaths.addVolumes).map((volume) => volume['name'])
   const baseName = toValidObjectName(flag.name).slice(0, maxVolumeBaseNameLength)
   if (!takenNames.includes(baseName)) return baseName
