@@ -70,3 +70,33 @@ test('the sentence about what a starting point has turned off is in view', async
   await page.getByRole('radio', { name: /^Large/ }).click()
   await expect(page.getByText(/This answer turned off/)).toBeInViewport({ ratio: 1 })
 })
+
+test('the policies of the host are met key by key, and taken back', async ({ wizard, page }) => {
+  await wizard.open('persistence')
+  await page.getByRole('radio', { name: 'Volume', exact: true }).click()
+  await goTo(page, 'Pods and images')
+  const switches = page.getByRole('switch', { name: /^(?:Run without root|Read-only root)/ })
+  await expect(switches).toHaveCount(2)
+  const plainFile = await download(page)
+  for (const control of await switches.all()) await control.click()
+  await page
+    .getByRole('button', { name: /^Add label/ })
+    .first()
+    .click()
+  await page.keyboard.type('app=shop')
+  await page.getByRole('heading', { name: 'Policies of the host' }).click()
+  await expect(page.getByText('Selectors use app.').first()).toBeVisible()
+  await page.getByRole('textbox', { name: /key/i }).first().press('End')
+  await page.keyboard.type('.kubernetes.io/part-of')
+  await page.keyboard.press('Tab')
+  const file = await download(page)
+  expect(file.match(/\S+: shop$/gm)).toEqual(Array(5).fill('app.kubernetes.io/part-of: shop'))
+
+  await page.reload()
+  await page
+    .getByRole('button', { name: /^Remove/ })
+    .first()
+    .click()
+  for (const control of await switches.all()) await control.click()
+  expect(load(await download(page))).toEqual(load(plainFile))
+})

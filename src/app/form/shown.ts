@@ -10,6 +10,7 @@ import type {
   FormState,
 } from '../../wizard/form/step.ts'
 import { isEntryShown } from '../base/state/visible-entries.ts'
+import { readLensPart } from '../../wizard/form/field-value.ts'
 
 // Decides which parts of a form step are shown, and which fields differ from the chart defaults.
 //
@@ -81,7 +82,7 @@ export function isEntryChanged(entry: StepEntry, state: FormState): boolean {
   if (!entry.lens) return overriddenValue !== undefined
   // A field with a lens edits only a part of the setting, such as one flag in a list of arguments. An
   // override that has only other flags does not change this field.
-  const overriddenPart = entry.lens.read(overriddenValue)
+  const overriddenPart = readLensPart(entry, overriddenValue, state)
   const defaultPart = entry.lens.read(getDottedValue(state.catalog.defaults, entry.path))
   return !isSameJson(overriddenPart, defaultPart)
 }

@@ -5,6 +5,7 @@ import type { SearchEntry } from '../../wizard/search/search-entries.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { findLensField } from './search-result-target.ts'
 import { searchResultMessages as messages } from './messages.ts'
+import { readLensPart } from '../../wizard/form/field-value.ts'
 
 // Reads and formats the current value that the settings search shows beside each result.
 
@@ -20,7 +21,7 @@ export function readResultValue(result: SearchEntry, state: WizardState): Json |
   if (!field?.lens) return getAtPath(effectiveValues, editedPath)
   // The result is only a part of a setting, such as one flag in `extraArgs`. The lens picks out that part.
   const wholeSettingValue = getAtPath(effectiveValues, field.path.split('.'))
-  return field.lens.read(wholeSettingValue) ?? field.lens.defaultValue
+  return readLensPart(field, wholeSettingValue, state) ?? field.lens.defaultValue
 }
 
 function findAnswerTitle(dottedPath: string, state: WizardState): string | undefined {

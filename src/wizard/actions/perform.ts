@@ -30,6 +30,8 @@ import { omitRemovedSettings } from '../../core/chart/releases/removed-settings.
 import { explainImpossiblePreset } from '../steps/start/impossible-preset.ts'
 import { recordZoneDecisions } from '../steps/high-availability/zone-rules.ts'
 import { keepDecidedValues, listChangedPaths, recordDecisions } from './decisions.ts'
+import { nonRootSwitch } from '../steps/pods/non-root.ts'
+import { forgetPresetOption } from '../steps/start/switch-preset.ts'
 
 // The entry point of the wizard's logic: `performAction` takes a config and a user action, and returns the
 // new config.
@@ -218,7 +220,9 @@ function handleAnswer(config: Config, action: AnswerAction, environment: ActionE
   // 3. The answer changes, which is the normal case. This call works like `changeAnswer`, but also lets the
   //    user take an answer back without a trace. For example, turning A on, turning B on, and turning A off
   //    again gives the same values as turning on only B.
-  return changeAnswerWithRebase(config, question, answer, environment)
+  const newConfig = changeAnswerWithRebase(config, question, answer, environment)
+  const returnsToRoot = question.id === nonRootSwitch.questionId && answer === 'off'
+  return returnsToRoot ? forgetPresetOption(newConfig, 'rootless') : newConfig
 }
 
 /**

@@ -16,10 +16,20 @@ import type { FormState, FieldEntry } from './step.ts'
 type FieldBinding = Pick<FieldEntry, 'lens' | 'listMirroredPaths'>
 
 /** Returns the value of a field, or undefined if it is not set. */
-export function readField({ lens }: FieldBinding, setting: ChartSetting, state: FormState): Json | undefined {
-  if (lens) return lens.read(readWholeSetting(setting, state))
+export function readField(field: FieldBinding, setting: ChartSetting, state: FormState): Json | undefined {
+  if (field.lens) return readLensPart(field, readWholeSetting(setting, state), state)
   // The minimal overrides leave out values that equal the chart default, so such a value counts as not set.
   return getAtPath(state.view.minimalOverrides, setting.path)
+}
+
+/** Returns the part of a whole setting that a field with a lens shows. */
+export function readLensPart(
+  field: FieldBinding,
+  whole: Json | undefined,
+  state: FormState,
+): Json | undefined {
+  const mirrors = resolveMirrorPaths(field, state).map((path) => getAtPath(state.config.overrides, path))
+  return field.lens?.read(whole, mirrors)
 }
 
 /**
@@ -43,13 +53,14 @@ export function buildFieldEdits(
   if (!lens) return paths.map((path) => buildEdit(path, value))
 
   const hasMirrors = field.listMirroredPaths !== undefined
+  const oldPart = readField(field, setting, state)
   return paths.map((path) => {
     // `readWholeSetting` needs the type of a setting, and we do not know the types of the mirrors. So a field
     // with mirrors always starts from the user's overrides, even for a list.
     const oldWholeSetting = hasMirrors
       ? getAtPath(state.config.overrides, path)
       : readWholeSetting(setting, state)
-    return buildEdit(path, lens.write(oldWholeSetting, value))
+    return buildEdit(path, lens.write(oldWholeSetting, value, oldPart))
   })
 }
 

@@ -54,9 +54,10 @@ export interface Lens {
   readonly type: 'integer' | 'string'
   /** Set if the part is a map or list of values of `type`: the layout of the rows in which it is edited. */
   readonly rowShape?: RowShape
-  readonly read: (whole: Json | undefined) => Json | undefined
+  /** `mirrors` are the values of the field's mirrored settings. */
+  readonly read: (whole: Json | undefined, mirrors?: readonly (Json | undefined)[]) => Json | undefined
   /** Returns the whole value with a new part, or undefined if it would be empty. */
-  readonly write: (whole: Json | undefined, part: Json | undefined) => Json | undefined
+  readonly write: (whole: Json | undefined, part: Json | undefined, oldPart?: Json) => Json | undefined
   /**
    * Checks whether the user wrote the part in a form that `write` cannot change. The field then refers the
    * user to the editor.

@@ -21,6 +21,7 @@ import { cloudIdentitySetUp } from '../steps/workloads/features.ts'
 import type { SetUp } from './set-up.ts'
 import { nodeSelectionSetUp } from '../steps/scheduling/node-selection-set-up.ts'
 import { sizeSetUp } from '../steps/high-availability/size-question.ts'
+import { hostPolicySetUps } from '../steps/pods/host-policies.ts'
 
 /** Owns no settings. It only adds a step after the installation that tests the network policies. */
 const networkPolicyTestSetUp: SetUp = { listPostInstallSteps: listNetworkPolicyTestSteps }
@@ -49,6 +50,7 @@ export const setUps: readonly SetUp[] = [
   etcdBackupsSetUp,
   prometheusAlertsSetUp,
   nodeSelectionSetUp,
+  ...hostPolicySetUps,
   httpProxySetUp,
   dnsZonesSetUp,
   apiAccessSetUp,

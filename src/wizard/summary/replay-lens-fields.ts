@@ -2,7 +2,7 @@ import { isSameJson, type Config } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { applyEditsToConfig } from '../actions/question-input.ts'
 import { getDottedValue } from '../form/conditions.ts'
-import { buildLensEditsOnOverrides } from '../form/field-value.ts'
+import { buildLensEditsOnOverrides, readLensPart } from '../form/field-value.ts'
 import type { FormState } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
 import { isMet } from '../questions/question.ts'
@@ -60,13 +60,13 @@ function readLensField(
 ): FilledLensField | null {
   const { lens, path, title } = field
   if (!lens) return null
-  const userValue = lens.read(getDottedValue(userState.config.overrides, path))
+  const userValue = readLensPart(field, getDottedValue(userState.config.overrides, path), userState)
   if (userValue === undefined) return null
   const isVisible = conditions.every((condition) => isMet(condition, userState))
   if (!isVisible) return null
 
   const repeatValue = (replayState: FormState): Config => {
-    const replayedValue = lens.read(getDottedValue(replayState.config.overrides, path))
+    const replayedValue = readLensPart(field, getDottedValue(replayState.config.overrides, path), replayState)
     if (isSameJson(replayedValue, userValue)) return replayState.config
     return applyEditsToConfig(replayState, buildLensEditsOnOverrides(field, replayState, userValue))
   }

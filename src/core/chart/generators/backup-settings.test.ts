@@ -16,6 +16,7 @@ import {
   setBackupSetting,
   adaptBackupUser,
 } from './backup-settings.ts'
+import { setBackupLabels } from './backup-labels.ts'
 
 const s3: BackupJob = { ...defaultBackupJob, storage: 's3', bucket: 's3://ab', secret: 'keys' }
 const [toVolume, toS3] = [buildBackupJobManifest(defaultBackupJob), buildBackupJobManifest(s3)]
@@ -136,4 +137,12 @@ test('the node affinity of etcd is added once and removed again, and one of the 
     const own = toVolume.replace('restartPolicy', `${key}: {}\n          restartPolicy`)
     expect(setBackupAffinity(own, { shouldFollowStore: true })).toBe(own)
   }
+})
+
+test("inherited labels never repeat the key of the user's own labels", () => {
+  const own = toVolume.replace('\nspec:\n', '\n  labels: {mine: a}\nspec:\n')
+  const labelled = setBackupLabels(own, { shouldInherit: true })
+  expect(labelled.match(/^ {2}labels:.*/gm)).toEqual(['  labels: {mine: a}'])
+  expect(labelled).toContain('nindent')
+  expect(setBackupLabels(labelled, { shouldInherit: false })).toBe(own)
 })

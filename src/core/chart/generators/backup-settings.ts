@@ -19,6 +19,7 @@ import {
   formatSecretEnvSources,
 } from './backup-job.ts'
 import { formatFlowValue } from '../../text/values/patch/format-value.ts'
+import { hasBackupLabels, setBackupLabels } from './backup-labels.ts'
 
 // Reads and edits the settings of the backup CronJob in the text of its manifest. The user may have
 // changed that text by hand, so each edit touches only the lines that it must.
@@ -237,7 +238,10 @@ export function adaptBackupStore(manifest: string, store: BackupJob['store']): s
     const isUsable = job[name] !== '' && backupSettingPatterns[name].test(job[name])
     if (!isUsable) job[name] = defaultBackupJob[name]
   }
-  const newManifest = setBackupAffinity(buildBackupJobManifest(job), {
+  const labelledManifest = setBackupLabels(buildBackupJobManifest(job), {
+    shouldInherit: hasBackupLabels(manifest),
+  })
+  const newManifest = setBackupAffinity(labelledManifest, {
     shouldFollowStore: manifest.includes(formatStoreAffinityLine(manifest)),
   })
   return adaptBackupScratchSpace(newManifest, manifest.includes(gkeRequest) ? 'gke' : null)

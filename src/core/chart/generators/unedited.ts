@@ -30,6 +30,7 @@ import {
 import { disruptionBudgetComponents, buildDisruptionBudgetManifest } from './disruption-budget.ts'
 import { undoFluxSubstitutionInS3Script, revertToFaultyS3Script } from './old-s3-script.ts'
 import { isEtcdSizeServiceMonitor, buildEtcdSizeServiceMonitor } from './size-monitor.ts'
+import { setBackupLabels } from './backup-labels.ts'
 
 // Tells whether a manifest that the wizard generated (a backup job, alerts or a disruption budget) is still
 // unedited. It also recognises what earlier versions of the wizard generated, which users still have in their
@@ -67,8 +68,9 @@ function undoAutomaticChanges(manifest: string): string {
   const withScriptVariables = undoFluxSubstitutionInS3Script(manifest)
   // The wizard may have given the job the node affinity of its store.
   const withoutStoreAffinity = setBackupAffinity(withScriptVariables, { shouldFollowStore: false })
+  const withoutLabels = setBackupLabels(withoutStoreAffinity, { shouldInherit: false })
   // On GKE, the wizard requests more scratch space. Adapting the job to any other platform undoes that.
-  return adaptBackupScratchSpace(withoutStoreAffinity, 'other')
+  return adaptBackupScratchSpace(withoutLabels, 'other')
 }
 
 function isUneditedBackupJob(manifest: string): boolean {

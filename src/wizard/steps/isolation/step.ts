@@ -4,6 +4,7 @@ import {
   resolveDeploymentMode,
   type FormView,
   type Config,
+  describePrivilegedLevel,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import {
@@ -36,6 +37,7 @@ import { isolationPolicySections } from './policy-sections.ts'
 import { syncRealNodesSwitch } from '../workloads/features.ts'
 import { describeSmallerQuota } from '../high-availability/size-texts.ts'
 import { whenSyncedOrSet } from '../../form/synced-workloads.ts'
+import { isLevelOnlyForCoredns } from '../pods/non-root.ts'
 
 // The form of the Isolation step, which restricts tenants: quota, default limits, Pod Security, network
 // isolation and a node pool.
@@ -136,7 +138,8 @@ export const podSecurityQuestion: QuestionEntry = {
     { value: 'baseline', title: 'Baseline' },
     { value: 'restricted', title: 'Restricted' },
   ],
-  read: ({ view }) => {
+  read: ({ config, view }) => {
+    if (isLevelOnlyForCoredns({ config, view })) return unsetLevelAnswer
     const level = getDottedValue(view.effectiveValues, podSecurityPath) ?? unsetLevelAnswer
     const isOfferedLevel =
       level === unsetLevelAnswer || level === 'privileged' || level === 'baseline' || level === 'restricted'
@@ -150,7 +153,10 @@ export const podSecurityQuestion: QuestionEntry = {
 
 const podSecurityRow: FormRow = {
   title: 'Pod Security level',
-  note: (_, view) => notesByPodSecurityLevel[readPodSecurityLevel(view) ?? 'unrestricted'](),
+  note: (config, view) =>
+    isLevelOnlyForCoredns({ config, view })
+      ? describePrivilegedLevel()
+      : notesByPodSecurityLevel[readPodSecurityLevel(view) ?? 'unrestricted'](),
   entries: [podSecurityQuestion],
 }
 

@@ -8,6 +8,7 @@ import {
 import type { FormTableCell, FormTableRow, FormTable, FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { kubernetesComponentImageSections } from '../distro/kubernetes-components.ts'
+import { hostPoliciesGroup } from './host-policies.ts'
 
 // The form of the step "Pods and images": images, security contexts, labels, DNS, extra containers and
 // probes. Most of it is in collapsible sections.
@@ -314,6 +315,7 @@ const initialDelayField: FieldEntry = {
 export const podsAndImageStep: Step = {
   id: 'pods-and-image',
   groups: [
+    hostPoliciesGroup,
     {
       title: 'Private registry',
       rows: [

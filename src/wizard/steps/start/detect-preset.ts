@@ -13,6 +13,8 @@ import {
   generateStartingPointValues,
   generateStartingPointFile,
 } from './write.ts'
+import { getDottedValue } from '../../form/conditions.ts'
+import { podSecurityPath } from '../isolation/policies.ts'
 
 // Finds out from which starting point (a ready-made configuration such as "Highly available") an opened file
 // or link began. The wizard can then tell the user's edits from generated values. Stored data calls a
@@ -91,6 +93,9 @@ export function findNearestPreset(config: Config, startingPoints = allPresets): 
   let bestSelection = pickNearestSelection(config, selectionsWithoutOptions)
   // Add each option that brings the selection closer.
   for (const option of allPresetOptions) {
+    // Without the level for tenants, these values are those of "Run without root and privileges".
+    if (option.id === 'rootless' && getDottedValue(config.overrides, podSecurityPath) !== 'restricted')
+      continue
     const selectionWithOption = {
       ...bestSelection,
       presetOptions: [...bestSelection.presetOptions, option.id],

@@ -146,3 +146,9 @@ export function withPresetOption(config: Config, optionId: string, isSelected: b
   })
   return applyPatch(regeneratedConfig, { overrides })
 }
+
+/** Clears an option that no longer holds, and leaves the values as they are. */
+export function forgetPresetOption(config: Config, optionId: string): Config {
+  if (!config.start.presetOptions.includes(optionId)) return config
+  return applyPatch(withPresetOption(config, optionId, false), { overrides: config.overrides })
+}

@@ -34,6 +34,7 @@ import {
 } from '../../../chart/generators/backup-settings.ts'
 import { checkExecPermission, checkJobFitsStore } from './backup-job-store.ts'
 import { hasOptionalFluxVariables, mayFluxSubstituteJob } from './flux-substitution.ts'
+import { hasBackupLabels, setBackupLabels } from '../../../chart/generators/backup-labels.ts'
 
 // The wizard can add a CronJob that backs up the store to the host manifests. This rule checks that such a
 // job will work. It also finds the known faults of jobs that older versions of the wizard wrote.
@@ -234,7 +235,8 @@ function buildSubstitutionFix(context: RuleContext, job: ConfiguredJob): Fix | n
 function buildReplaceJobFix({ values, cluster }: RuleContext, job: ConfiguredJob): Fix | null {
   if (!canReadJobSettings(values) || !isInManifestsTemplate(values, job)) return null
   // On GKE, the job must request more temporary disk space ("scratch space") for its snapshots.
-  const newManifest = adaptBackupScratchSpace(buildBackupJobManifest(job.settings), cluster.platform)
+  const plainManifest = adaptBackupScratchSpace(buildBackupJobManifest(job.settings), cluster.platform)
+  const newManifest = setBackupLabels(plainManifest, { shouldInherit: hasBackupLabels(job.manifest) })
   const edit = buildManifestReplacementEdit(values, job.manifest, newManifest)
   const manifestWithFinalLineBreak = `${job.manifest.trim()}\n`
   const buildFix = isUneditedManifest(manifestWithFinalLineBreak) ? fix.safe : fix.toConfirm
