@@ -7,6 +7,7 @@ import { connectToLab } from './drills/simulator/client.ts'
 import { messageOf } from './rehearsal/programs.ts'
 import { exitUnrehearsed, type RehearsalEntry, rehearseEntries, stopRequested } from './rehearsal/runner.ts'
 import { scenariosOfDatabases } from './rehearsal/scenarios/database.ts'
+import { diskScenarios } from './rehearsal/scenarios/disks.ts'
 import { scenariosOfEtcd } from './rehearsal/scenarios/etcd.ts'
 import { firstRestore, scenariosOfEveryStore } from './rehearsal/scenarios/every-store.ts'
 import { listLostNamespaceScenarios } from './rehearsal/scenarios/lost-namespace.ts'
@@ -85,6 +86,7 @@ const entriesOf = <Kind extends Store>(
 const etcdScenarios = [
   ...scenariosOfEveryStore,
   ...scenariosOfEtcd,
+  ...diskScenarios,
   ...listLostNamespaceScenarios('deployed-etcd'),
   stoppedEtcdRestore,
   ...scheduledScenarios.map((scenario) => ({ ...scenario, chart: options.chart })),

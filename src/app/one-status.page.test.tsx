@@ -94,7 +94,7 @@ const platforms: readonly (Platform | null)[] = [
 
 /** Notes about the platform or a default of the chart, not about the starting point. */
 const ofPlatform =
-  /^(?:eks-dns-port|aks-automatic|pod-security-|storageclass-(?:node-local|azure-small)|lb-missing|without-host-no-effect|init-container-slow-start)/
+  /^(?:eks-dns-port|aks-automatic|pod-security-|storageclass-(?:node-local|speed-unknown|azure-small)|lb-missing|without-host-no-effect|init-container-slow-start)/
 /** Private nodes need an open API, and only the user knows its address and who may reach it. */
 const left: Readonly<Record<string, readonly string[]>> = {
   'own-nodes': ['lb-public', 'export-server-missing', 'resources-gomemlimit'],

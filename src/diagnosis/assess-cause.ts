@@ -1,3 +1,4 @@
+import { valuePaths } from '../core/cluster/topology/paths.ts'
 import { getAtPath, splitDottedPath } from '../core/text/values/tree.ts'
 import {
   isInDisabledSection,
@@ -119,8 +120,13 @@ function listApplicableSteps({
   cause,
   problemDetails,
   fileFacts,
+  diagnosedCluster,
 }: CauseInvestigation): readonly RepairStep[] {
-  const steps = cause.steps ?? []
+  // Only the runbook of deployed etcd can check the disks.
+  const mayHaveDeployedEtcd = fileFacts.values
+    ? getAtPath(fileFacts.values, valuePaths.deployedEtcdEnabled) === true
+    : !diagnosedCluster.hasEmbeddedEtcd
+  const steps = (cause.steps ?? []).filter(({ runbook }) => runbook !== 'disks' || mayHaveDeployedEtcd)
   if (problemDetails.problem.subject.role !== 'workload') return steps
   return steps.filter(({ text }) => !mentionsInapplicableSetting(text, fileFacts.findPathInFaultyComponent))
 }

@@ -190,6 +190,12 @@ describe('the answer fits the cluster', () => {
     expect(commandsOf(answer)).toEqual([])
   })
 
+  test.each(['deploy', 'embedded', 'external'])('only deployed etcd is asked about its disks: %s', (kind) => {
+    const values = { controlPlane: { backingStore: { etcd: { [kind]: { enabled: true } } } } }
+    const { steps } = answerTo('slow fdatasync', { values })
+    expect(steps[0]?.runbook === 'disks').toBe(kind === 'deploy')
+  })
+
   test('with embedded etcd, the setting of a slow disk is in the control plane', () => {
     const values = { controlPlane: { backingStore: { etcd: { embedded: { enabled: true } } } } }
     const { setting } = answerTo('slow fdatasync', { values })

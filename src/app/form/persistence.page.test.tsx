@@ -62,3 +62,26 @@ test('a warning without a fix can be accepted at its field', async () => {
   await waitFor(() => expect(form().queryByText('Database password in plain text')).toBeNull())
   expect(values()).toContain('A test')
 })
+
+test('the storage class says what is known about its disks, until a warning replaces that line', async () => {
+  const { user } = await openPersistence()
+  await form().findByText(/the speed of the default class is not known/)
+  const field = form().getByRole('combobox', { name: /^Storage class/ })
+  await user.type(field, 'gp3')
+  await form().findByText('Volumes of gp3 are SSDs.')
+  await user.type(field, '-x')
+  await form().findByText(/the speed of gp3-x is not known/)
+  await user.type(field, '-hdd')
+  await form().findByText('HDD storage for etcd')
+  expect(form().queryByText(/backing store needs/)).toBeNull()
+})
+
+test.each([
+  { at: 'install', name: 'Check the disks' },
+  { at: 'findings', name: 'Show in the runbook' },
+])('$at leads to the check of the disks', async ({ at, name }) => {
+  const { user } = await openPage({ at, config: firstVisit() })
+  await user.click(await screen.findByText(name))
+  const heading = await screen.findByRole('heading', { name: 'Check the disks' })
+  await waitFor(() => expect(document.activeElement).toBe(heading))
+})

@@ -10,6 +10,8 @@ import { getLanguageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton, DownloadButton } from '../../ui/ExportButtons.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
+import { openRunbookChapter } from '../base/state/output-view.ts'
+import { useWizard } from '../base/state/store.ts'
 import { useExportOptions } from '../base/export/export-options.ts'
 import { recordDownload } from '../export/saved-files.ts'
 import styles from './InstallSteps.module.css'
@@ -106,6 +108,7 @@ function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
         </p>
       )}
       {step.id === stepIds.waitUntilRunning && <TroubleshootLink />}
+      {step.id === stepIds.waitUntilRunning && hasHostCluster && <DiskCheckLink />}
     </li>
   )
 }
@@ -132,6 +135,21 @@ function TroubleshootLink(): React.JSX.Element {
   return (
     <p>
       {messages.unexpectedResultPrompt()} <a href="#broken">{messages.troubleshoot()}</a>
+    </p>
+  )
+}
+
+function DiskCheckLink(): React.JSX.Element | null {
+  const hasEtcdPods = useWizard(
+    ({ view: { topology } }) => topology.hasEtcdStatefulSet && topology.etcdReplicas > 0,
+  )
+  if (!hasEtcdPods) return null
+  return (
+    <p>
+      {messages.diskCheckPrompt()}{' '}
+      <a href="#runbook" onClick={() => openRunbookChapter('disks')}>
+        {messages.checkDisks()}
+      </a>
     </p>
   )
 }

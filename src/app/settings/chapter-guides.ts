@@ -20,6 +20,10 @@ export function listChapterGuides({ sections }: Runbook): readonly Guide[] {
 /** A chapter needs an entry only if people look for it with other words than its title. */
 function buildExtraSearchTerms(): Readonly<Record<string, Pick<Guide, 'help' | 'keywords'>>> {
   return {
+    disks: {
+      help: t`Whether the disks of etcd are slow or stall`,
+      keywords: 'fsync slow disk ssd hdd latency iops langsame festplatte latenz',
+    },
     'back-up': {
       help: t`Commands that save the state, and how to test them`,
       keywords: 'backup snapshot disaster recovery velero etcd save sicherung sichern',

@@ -184,6 +184,7 @@ const runbookTitles = {
   restore: 'Restore',
   'lost-namespace': 'The namespace is gone',
   failures: 'When something fails',
+  disks: 'Check the disks',
 } as const
 
 /** Refers to a section of the runbook, unless the step has commands of its own. */

@@ -58,7 +58,7 @@ export interface CommandContext extends DiagnosedInstallation {
   /** Steps may include Helm commands that change the release only if it uses vCluster's own chart. */
   readonly releaseChart: ReleaseChart
   /** Returns a section of this cluster's runbook; empty if its values are unknown. */
-  readonly getRunbookSection: (sectionId: 'back-up' | 'restore') => readonly RunbookBlock[]
+  readonly getRunbookSection: (sectionId: 'back-up' | 'restore' | 'disks') => readonly RunbookBlock[]
 }
 
 /** Replaces the placeholders in one word of a template. */

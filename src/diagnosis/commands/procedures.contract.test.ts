@@ -154,7 +154,8 @@ describe('files', () => {
       .filter(({ id }) => id !== 'install')
       .flatMap((section) =>
         commandsOf(section.blocks).flatMap(({ text, programCalls }) =>
-          [...text.matchAll(/ > "?([^\s"]+)/g)].filter(
+          // In an awk program, `>` compares.
+          [...text.replaceAll(/\bawk [^'\n]*'[^']*'/g, '').matchAll(/ > "?([^\s"]+)/g)].filter(
             ([, name = '']) => !programCalls.some(({ writtenFiles }) => writtenFiles.includes(name)),
           ),
         ),

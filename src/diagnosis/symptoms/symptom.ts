@@ -195,7 +195,7 @@ export interface RepairStep {
   /** The special value `apply` stands for the command that applies the values file. */
   readonly commands?: readonly string[]
   /** The section of the runbook with the commands of this step. */
-  readonly runbook?: 'back-up' | 'restore' | 'lost-namespace' | 'failures'
+  readonly runbook?: 'back-up' | 'restore' | 'lost-namespace' | 'failures' | 'disks'
   /** Takes the commands of the step from one of the runbook's procedures for etcd members. */
   readonly etcdMemberProcedure?: 'replace-one' | 'back-up-one' | 'rejoin'
 }

@@ -10,6 +10,7 @@ import {
 import { addWrongClusterGuards } from './host-guard.ts'
 import { buildCertificatesSection } from './certificates.ts'
 import { buildConnectSection, buildDnsRecordSection, buildJoinNodesSection } from './connect.ts'
+import { buildDisksSection } from './disks.ts'
 import { buildFailuresSection } from './failures.ts'
 import { buildInstallSection } from './install.ts'
 import { buildFailoverSection } from './fail-over.ts'
@@ -48,6 +49,7 @@ const sectionBuilders: readonly (SectionWriter | typeof buildAlertSections)[] = 
   buildPrerequisitesSection,
   buildInstallSection,
   buildVerifySection,
+  buildDisksSection,
   buildDnsRecordSection,
   buildConnectSection,
   buildJoinNodesSection,

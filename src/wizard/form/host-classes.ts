@@ -15,8 +15,8 @@ export const suggestHostClasses =
 const diskDescriptions: Readonly<Record<NonNullable<HostStorageClass['disk']>, () => string>> = {
   ssd: () => t`SSD.`,
   'ssd-burst': () => t`SSD, slow at small sizes.`,
-  'net-block': () => t`Network storage; measure fsync latency first.`,
-  local: () => t`Local disk: fast, but lost with its node.`,
+  'net-block': () => t`Network storage of unknown speed.`,
+  local: () => t`Local disk: lost with its node.`,
   hdd: () => t`HDD: too slow for etcd.`,
   'net-file': () => t`File share: unsuitable for etcd.`,
   object: () => t`Object storage: unsuitable for etcd.`,

@@ -96,6 +96,8 @@ export interface FieldEntry {
   readonly optionLabels?: Readonly<Record<string, string>>
   /** Suggests values. The user may enter others. */
   readonly suggestions?: SuggestionProvider
+  /** Returns a line to show below the field. An error or a finding at the field replaces it. */
+  readonly describeValue?: (state: FormState) => string | null
   readonly when?: ConfigCondition
   /**
    * The condition under which the chart renders the value as a Go template. The field then lists the

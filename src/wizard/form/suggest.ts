@@ -78,9 +78,9 @@ const listSelfManagedClasses = (): readonly Suggestion[] => [
     note: t`Longhorn. One storage replica is enough with 3 etcd members.`,
     replacesHelpText: true,
   },
-  { value: 'rook-ceph-block', note: t`Ceph block storage through Rook; measure fsync latency first.` },
-  { value: 'openebs-hostpath', note: t`Local disk: fast, but lost with its node.` },
-  { value: 'local-path', note: t`Local disk: fast, but lost with its node.` },
+  { value: 'rook-ceph-block', note: t`Ceph block storage through Rook; speed depends on the pool.` },
+  { value: 'openebs-hostpath', note: t`Local disk: lost with its node.` },
+  { value: 'local-path', note: t`Local disk: lost with its node.` },
 ]
 
 /** k3s comes with `local-path`, so that class comes first. */

@@ -10,6 +10,7 @@ import { choosePurpose } from './Purpose.tsx'
 import { runKeepingFocus } from './keep-focus.ts'
 import { navigate } from '../routing/route.ts'
 import { needsPreview } from '../state/needs-preview.ts'
+import { openRunbookChapter } from '../state/output-view.ts'
 import { getWizardState } from '../state/store.ts'
 import { dispatch } from '../state/dispatch.ts'
 import styles from './FindingCard.module.css'
@@ -173,7 +174,7 @@ function listFixes({ fix, alternatives = [] }: Finding): readonly Fix[] {
  */
 function addOtherRemedies(
   fixActions: readonly FindingAction[],
-  { upgradeWorkaround, dependsOnPurpose }: Finding,
+  { upgradeWorkaround, dependsOnPurpose, runbookSectionId }: Finding,
 ): readonly FindingAction[] {
   const actions = [...fixActions]
   if (upgradeWorkaround) {
@@ -185,6 +186,8 @@ function addOtherRemedies(
     if (upgradeWorkaround === 'steps') return [workaroundAction, ...fixActions]
     actions.push(workaroundAction)
   }
+  if (runbookSectionId)
+    actions.push({ title: t`Show in the runbook`, onClick: () => openRunbookChapter(runbookSectionId) })
   if (dependsOnPurpose) {
     actions.push({
       title: t`This is not for production`,

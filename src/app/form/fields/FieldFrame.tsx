@@ -51,6 +51,8 @@ export interface FieldFrameProps {
   readonly runningValue: string | null
   /** What the setting needs from the host cluster; null while it is off or unset. */
   readonly hostRequirements: HostRequirements | null
+  /** Stands in the place of the findings while there is neither a finding nor an error. */
+  readonly valueNote?: string | null | undefined
   /** With several inputs, the label has no `htmlFor`. Each input refers to the label's ID instead. */
   readonly hasSeveralInputs?: boolean | undefined
   readonly isFullWidth?: boolean | undefined
@@ -306,6 +308,11 @@ function FieldFeedback({ field, findings }: Pick<LayoutProps, 'field' | 'finding
             </Button>
           )}
         </div>
+      )}
+      {field.valueNote && !error && findings.length === 0 && (
+        <p id={ids.findings} className={styles['consequences']}>
+          <Prose text={field.valueNote} />
+        </p>
       )}
       {field.contentBelow}
       <FindingCards id={ids.findings} findings={findings} />

@@ -55,6 +55,7 @@ export function SettingFrame({
   const isInTableCell = use(FieldLayoutContext).tableCell !== null
   const [isLongHelpOpen, setLongHelpOpen] = useState(false)
   const status = useDeepEqualSelector((state) => readFieldStatus({ entry, setting }, state))
+  const valueNote = useWizard((state) => entry.describeValue?.(state))
   const toggleLongHelp = (): void => setLongHelpOpen(!isLongHelpOpen)
   const hasSomethingToReset = status.isOverridden || error !== null
   return (
@@ -67,6 +68,7 @@ export function SettingFrame({
       error={error}
       runningValue={status.runningValue}
       hostRequirements={status.hostRequirements}
+      valueNote={valueNote}
       onHelp={toggleLongHelp}
       actionButtons={
         <>

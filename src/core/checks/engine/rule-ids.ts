@@ -425,6 +425,7 @@ export const ruleIds = [
   'storageclass-newer-platform',
   'storageclass-node-local',
   'storageclass-not-builtin',
+  'storageclass-speed-unknown',
   'storageclass-standard-ambiguous',
   'storageclass-unset',
   'store-by-variable',

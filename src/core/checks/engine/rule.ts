@@ -155,6 +155,8 @@ export interface RawFinding {
   readonly message: string
   readonly fix?: Fix
   readonly alternatives?: readonly Fix[]
+  /** The section of the runbook that finds out what the finding leaves open. The page links to it. */
+  readonly runbookSectionId?: 'disks'
   /** What to do if a plain upgrade cannot make the change. Set only in the web page. */
   readonly upgradeWorkaround?: UpgradeWorkaround
 }

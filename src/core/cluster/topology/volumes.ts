@@ -6,6 +6,8 @@ import type { ValuesContext } from './topology.ts'
 // Reads the volume settings of the control plane and etcd with their paths in the values, so that rules can
 // report and fix them.
 
+export type VolumeContext = Pick<ValuesContext, 'values' | 'topology'>
+
 /** The volume claim settings of a workload. */
 export interface VolumeClaimSettings {
   readonly componentName: 'control plane' | 'etcd'
@@ -20,13 +22,13 @@ export interface VolumeClaimSettings {
 }
 
 /** Lists the volume claim settings of the control plane, and of etcd if the chart renders its StatefulSet. */
-export function listVolumeClaimSettings(context: ValuesContext): readonly VolumeClaimSettings[] {
+export function listVolumeClaimSettings(context: VolumeContext): readonly VolumeClaimSettings[] {
   const claims = [readControlPlaneClaimSettings(context)]
   if (context.topology.hasEtcdStatefulSet) claims.push(readEtcdClaimSettings(context))
   return claims
 }
 
-function readControlPlaneClaimSettings({ values, topology }: ValuesContext): VolumeClaimSettings {
+function readControlPlaneClaimSettings({ values, topology }: VolumeContext): VolumeClaimSettings {
   const hasCustomTemplates = read.list(values, valuePaths.volumeClaimTemplates).length > 0
   const keepsDataInClaim = topology.dataVolumeKind === 'claim'
   return {
@@ -39,7 +41,7 @@ function readControlPlaneClaimSettings({ values, topology }: ValuesContext): Vol
   }
 }
 
-function readEtcdClaimSettings({ values }: ValuesContext): VolumeClaimSettings {
+function readEtcdClaimSettings({ values }: VolumeContext): VolumeClaimSettings {
   const hasCustomTemplates = read.list(values, valuePaths.etcdVolumeClaimTemplates).length > 0
   const usesVolumeClaimSetting =
     !hasCustomTemplates && read.switchAsString(values, valuePaths.etcdVolumeClaimEnabled) === 'true'
@@ -62,7 +64,7 @@ export interface StorageClassSetting {
 }
 
 /** Lists the storage classes of all volume claims named `data` that the chart renders. */
-export function listStorageClassSettings(context: ValuesContext): readonly StorageClassSetting[] {
+export function listStorageClassSettings(context: VolumeContext): readonly StorageClassSetting[] {
   const settings: StorageClassSetting[] = []
   for (const claimSettings of listVolumeClaimSettings(context)) {
     const path = findStorageClassPath(context.values, claimSettings)

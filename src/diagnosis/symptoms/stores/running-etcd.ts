@@ -266,7 +266,8 @@ export const runningEtcdSymptoms: readonly Symptom[] = [
     ],
     // A few such lines in a long log are normal.
     harmlessBelowShareOfLines: 1 / 100,
-    meaning: 'The disk is too slow for etcd. Requests take long, and the leader changes without need.',
+    meaning:
+      'etcd is slow, usually because of its disk. Requests take long, and the leader may change without need.',
     causes: [
       {
         title: 'The storage class is too slow for etcd',
@@ -280,6 +281,10 @@ export const runningEtcdSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'CLASS uses hard disks, small gp2 volumes or a network file system.',
         warningText: 'Never delete several etcd volumes at once.',
         steps: [
+          {
+            text: 'Check the disks first: most storage classes do not reveal their speed.',
+            runbook: 'disks',
+          },
           { text: 'Create a snapshot.', runbook: 'back-up' },
           {
             text: 'Restore it into a new cluster on SSD storage, such as gp3, premium-rwo or local NVMe. The storage class of an existing volume cannot change.',

@@ -1,4 +1,4 @@
-import { isObject, type JsonObject, asList, type Edit } from '../../../core/index.ts'
+import { isObject, type JsonObject, asList, type Edit, judgeStoreDisk } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, hasEtcdPods, sinceVersion, getDottedValue } from '../../form/conditions.ts'
 import {
@@ -45,6 +45,7 @@ const defineClaimRow = (persistencePath: string, when: ConfigCondition): FormRow
       help: 'Must exist on the host cluster. Cannot be changed later.',
       format: 'dns-subdomain',
       suggestions: suggestStorageClassNames,
+      describeValue: (state) => describeStoreDisk(state, persistencePath),
     },
     {
       path: `${persistencePath}.volumeClaim.retentionPolicy`,
@@ -54,6 +55,21 @@ const defineClaimRow = (persistencePath: string, when: ConfigCondition): FormRow
     },
   ],
 })
+
+/** Returns null if the backing store is not on the volume of this component. */
+function describeStoreDisk(
+  { config: { cluster, host }, view }: ConfigWithView,
+  persistencePath: string,
+): string | null {
+  const disk = judgeStoreDisk({
+    values: view.effectiveValues,
+    topology: view.topology,
+    cluster,
+    ...(host && !host.isVirtual && { host }),
+  })
+  const isOfField = disk?.classSetting.path.join('.') === `${persistencePath}.volumeClaim.storageClass`
+  return isOfField ? disk.description : null
+}
 
 /** Creates the function for the note of a group, which says how many volumes the component claims. */
 const createVolumeCountNote =

@@ -127,6 +127,11 @@ storageclass-network-block: [[{claim.storageClass: longhorn}, {at: claim.storage
 storageclass-network-file: [[{claim.storageClass: efs-sc, platform: eks}, {at: claim.storageClass, says: Use gp3}]]
 storageclass-node-local: [[{claim.storageClass: local-path}, {at: claim.storageClass}]]
 storageclass-not-builtin: [[{claim.storageClass: fast}, {at: claim.storageClass}]]
+storageclass-speed-unknown:
+  - [{intent: production, claim.storageClass: tier-2}, {at: claim.storageClass, is: info}]
+  - [{intent: production, claim.storageClass: gold}, {at: claim.storageClass}]
+  - [{intent: production, platform: gke}]
+  - [{intent: staging, claim.storageClass: tier-2}]
 storageclass-standard-ambiguous: [[{claim.storageClass: default}, {at: claim.storageClass}], [{claim.storageClass: fast}]]
 storageclass-unset:
   - [{}, {is: info, at: claim.storageClass, asks: platform}]

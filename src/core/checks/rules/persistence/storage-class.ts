@@ -12,6 +12,7 @@ import {
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName } from '../../engine/wording.ts'
+import { holdsStore, judgeStoreDisk } from './disk-speed.ts'
 
 // These rules judge whether the storage class of each volume claim suits a database. Unless the user has
 // provided the real classes of the host cluster, the rules go by the name of the class and by the platform,
@@ -84,9 +85,13 @@ export const storageClassRules: readonly Rule[] = [
     id: 'storageclass-hdd',
     isSkippedIfPlatformChoosesStore: true,
     severity: 'warning',
-    hidesSameSettingFindingsOf: ['storageclass-machine-type', 'storageclass-standard-ambiguous'],
+    hidesSameSettingFindingsOf: [
+      'storageclass-machine-type',
+      'storageclass-speed-unknown',
+      'storageclass-standard-ambiguous',
+    ],
     title: 'HDD storage for etcd',
-    why: 'etcd needs each write on disk within 10 ms (99th percentile of WAL fsync). On slower disks, it keeps electing new leaders, and API requests time out. SQLite also waits for the disk.',
+    why: 'etcd should have each write on disk within 10 ms (99th percentile of WAL fsync). Slower disks slow down every write, and may cause leader elections and timeouts. SQLite also waits for the disk.',
     docs: etcdDocs,
     check: (context) =>
       findHardDiskClasses(context).map((effectiveClass) => reportHardDisk(context, effectiveClass)),
@@ -111,20 +116,27 @@ export const storageClassRules: readonly Rule[] = [
     id: 'storageclass-network-block',
     isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
+    hidesSameSettingFindingsOf: ['storageclass-speed-unknown'],
     title: 'Each write is replicated over the network',
     why: 'On SSD pools, that is usually fast enough. etcd replicates its data itself, so a single copy in the storage layer is enough.',
     docs: etcdDocs,
     check: (context) =>
-      findClassesOfKind(context, 'net-block').map(({ classSetting }) => ({
-        paths: [classSetting.path],
-        message: t`Measure the fsync latency of ${classSetting.className} before ${formatClaimOwner(classSetting)} depends on it.`,
-      })),
+      findClassesOfKind(context, 'net-block').map(({ classSetting }) =>
+        reportUnknownSpeed(
+          context,
+          classSetting,
+          holdsStore(context, classSetting)
+            ? t`The backing store needs SSDs, and the speed of ${classSetting.className} is not known.`
+            : t`The speed of ${classSetting.className} is not known.`,
+        ),
+      ),
     examples: { bad: [etcdClassExample('longhorn')], good: [etcdClassExample('gp3')] },
   },
   {
     id: 'storageclass-network-file',
     isSkippedIfPlatformChoosesStore: true,
     severity: 'warning',
+    hidesSameSettingFindingsOf: ['storageclass-speed-unknown'],
     title: 'File storage can corrupt the database',
     why: 'Network file systems write slowly, and their locks are a known cause of corrupt SQLite and etcd databases.',
     docs: etcdDocs,
@@ -146,7 +158,7 @@ export const storageClassRules: readonly Rule[] = [
     isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
     title: 'The volume ties its pod to one node',
-    why: 'Local disks are fast, but if the node is lost, so is its data: SQLite loses everything, and an etcd member must be rebuilt.',
+    why: 'If the node is lost, so is its data: SQLite loses everything, and an etcd member must be rebuilt.',
     docs: ['rancher/local-path-provisioner README.md'],
     check: (context) => findClassesOfKind(context, 'local').map(reportLocalDisk),
     examples: {
@@ -174,9 +186,35 @@ export const storageClassRules: readonly Rule[] = [
     },
   },
   {
+    id: 'storageclass-speed-unknown',
+    isSkippedIfPlatformChoosesStore: true,
+    hiddenIfSeveralEnabled: 'backing-stores',
+    severity: 'info',
+    title: 'Unknown disk speed',
+    why: 'etcd and SQLite wait for the disk when they write. Outside the large clouds, most storage classes do not reveal whether they use SSDs.',
+    docs: etcdDocs,
+    check(context) {
+      const disk = context.cluster.intent === 'production' ? judgeStoreDisk(context) : null
+      return disk?.speed === 'unknown'
+        ? [reportUnknownSpeed(context, disk.classSetting, disk.description)]
+        : []
+    },
+    examples: {
+      bad: [
+        etcdClassExample('tier-2', { intent: 'production' }),
+        sqliteClassExample('', { intent: 'production', platform: 'k3s' }),
+      ],
+      good: [
+        etcdClassExample('premium-rwo', { intent: 'production', platform: 'gke' }),
+        sqliteClassExample('tier-2'),
+      ],
+    },
+  },
+  {
     id: 'storageclass-standard-ambiguous',
     isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
+    hidesSameSettingFindingsOf: ['storageclass-speed-unknown'],
     title: 'This storage class differs by platform',
     why: '"standard" means hard disks on GKE, but a directory on the node in kind and minikube. "default" means Standard SSD on AKS.',
     docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/storage-overview'],
@@ -184,10 +222,13 @@ export const storageClassRules: readonly Rule[] = [
       if (context.cluster.platform !== null) return []
       return listStorageClassSettings(context)
         .filter(({ className }) => className === 'standard' || className === 'default')
-        .map(({ path, className }) => ({
-          paths: [path],
-          message: t`"${className}" may be a hard disk, an SSD or a directory on the node.`,
-        }))
+        .map((classSetting) =>
+          reportUnknownSpeed(
+            context,
+            classSetting,
+            t`"${classSetting.className}" may be a hard disk, an SSD or a directory on the node.`,
+          ),
+        )
     },
     examples: {
       bad: [etcdClassExample('standard')],
@@ -270,7 +311,7 @@ function reportHardDisk(context: RuleContext, effectiveClass: EffectiveClass): R
   const owner = formatClaimOwner(classSetting)
   const fixField = buildHardDiskFixField(context, classSetting)
   const verdict = isSure
-    ? t`${className} uses hard disks, which are too slow for ${owner}: API requests time out.`
+    ? t`${className} uses hard disks, which are too slow for ${owner}: API requests may time out.`
     : t`Judging by its name, ${className} may use hard disks, which are too slow for ${owner}.`
   const message = verdict + formatAdvice(context, effectiveClass, fixField)
   const finding = { paths: [classSetting.path], message, ...fixField }
@@ -322,6 +363,22 @@ function reportFileStorage(context: RuleContext, effectiveClass: EffectiveClass)
     message: verdict + formatAdvice(context, effectiveClass, fixField),
     ...fixField,
   }
+}
+
+/** Adds how to find out the speed. The runbook can ask only deployed etcd. */
+function reportUnknownSpeed(
+  { topology }: RuleContext,
+  { path, claimSettings }: StorageClassSetting,
+  problem: string,
+): RawFinding {
+  const canAskEtcd = claimSettings.componentName === 'etcd' && topology.etcdReplicas > 0
+  if (!canAskEtcd)
+    return {
+      paths: [path],
+      message: `${problem} ${t`Ask the host cluster’s administrator which disks it uses.`}`,
+    }
+  const message = `${problem} ${t`Once etcd runs, follow "Check the disks" in the runbook.`}`
+  return { paths: [path], message, runbookSectionId: 'disks' }
 }
 
 function reportLocalDisk({ classSetting, isSure }: EffectiveClass): RawFinding {

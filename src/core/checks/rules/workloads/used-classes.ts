@@ -1,5 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
-import { type StorageClassSetting, listStorageClassSettings } from '../../../cluster/topology/volumes.ts'
+import {
+  type StorageClassSetting,
+  type VolumeContext,
+  listStorageClassSettings,
+} from '../../../cluster/topology/volumes.ts'
 import { cloudDiskDrivers, hyperdiskBalanced } from '../../../chart/facts/disks.ts'
 import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { classifyStorageClass, type StorageKind } from '../../../chart/facts/storage-classes.ts'
@@ -15,6 +19,8 @@ import { editValue, fix } from '../../engine/fixes.ts'
 
 // These helpers find out which storage class each volume claim of the chart gets, and suggest a better one,
 // for the rules about storage.
+
+export type StorageContext = VolumeContext & Pick<RuleContext, 'host' | 'cluster'>
 
 /** The storage class that a volume claim gets. */
 interface EffectiveStorageClass {
@@ -38,7 +44,7 @@ interface EffectiveStorageClass {
  * Lists the storage class of each volume claim. The default class comes from the facts about the host
  * cluster, or else from its platform.
  */
-export function resolveEffectiveStorageClasses(context: RuleContext): readonly EffectiveStorageClass[] {
+export function resolveEffectiveStorageClasses(context: StorageContext): readonly EffectiveStorageClass[] {
   const assumedDefaultName = getAssumedDefaultClassName(context)
   return listStorageClassSettings(context).map((setting) =>
     resolveClass(context, setting, assumedDefaultName),
@@ -46,7 +52,7 @@ export function resolveEffectiveStorageClasses(context: RuleContext): readonly E
 }
 
 /** Returns the usual default class of the platform, or an empty string if none should be assumed. */
-function getAssumedDefaultClassName({ host, cluster }: RuleContext): string {
+function getAssumedDefaultClassName({ host, cluster }: StorageContext): string {
   const areRealClassesKnown = Boolean(host?.storageClasses)
   // This platform is Kubernetes in Docker (KinD). It runs on one computer, so its default class needs no
   // advice.
@@ -56,7 +62,7 @@ function getAssumedDefaultClassName({ host, cluster }: RuleContext): string {
 }
 
 function resolveClass(
-  { host, cluster }: RuleContext,
+  { host, cluster }: StorageContext,
   setting: StorageClassSetting,
   assumedDefaultName: string,
 ): EffectiveStorageClass {
