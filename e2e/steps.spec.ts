@@ -178,7 +178,7 @@ test('2,500 pods need larger nodes, and 250 restore the file', async ({ wizard, 
   const file = await wizard.values()
   const choose = async (name: string) => {
     await page.getByPlaceholder('Search all settings').fill('how large')
-    await page.getByRole('option', { name: /^How many pods/ }).click()
+    await page.getByRole('option', { name: /^How many workload pods/ }).click()
     await page.getByRole('radio', { name, exact: true }).check()
   }
 

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/index.ts'
 import { getLanguageId, translate } from '../../i18n/index.ts'
 import { platforms } from '../../wizard/form/conditions.ts'
+import { toPlatformCard } from '../../wizard/steps/start/presets.ts'
 import { hostCheckMessages as messages } from './host-messages.ts'
 import type { StatedClusterFacts } from '../../core/index.ts'
 
@@ -47,8 +48,9 @@ export function describeDifferingAnswers(userAnswers: StatedClusterFacts, facts:
     return isDifferent ? userAnswers[id] : null
   }
   const isSameKubeMinor = parseKubeMinor(userAnswers.kubeVersion) === parseKubeMinor(overview.kubeVersion)
+  const isOnChosenCard = userAnswers.platform === toPlatformCard(overview.platform)
   const differingAnswers: HostOverview = {
-    platform: findDifferingAnswer('platform'),
+    platform: isOnChosenCard ? null : findDifferingAnswer('platform'),
     kubeVersion: isSameKubeMinor ? null : findDifferingAnswer('kubeVersion'),
     nodes: findDifferingAnswer('nodes'),
     zones: findDifferingAnswer('zones'),

@@ -185,3 +185,11 @@ test('nodes of another platform are a warning, and a changed class is named with
     ),
   )
 })
+
+test('RKE2 does not differ from the answer "Bare metal", whose card names it', async () => {
+  const cluster = { ...defaultConfig.cluster, platform: 'bare-metal' as const, nodes: 5 }
+  const page = await openPage({ config: { ...defaultConfig, cluster } })
+  await paste(page, 'NAME   STATUS   ROLES    AGE   VERSION\nn1     Ready    <none>   1d    v1.34.1+rke2r1\n')
+  await dialog().findByText(/^RKE2, /)
+  expect(screen.getByText(/^Your own answers/).textContent).toMatch(/instead: 5 nodes\.$/)
+})

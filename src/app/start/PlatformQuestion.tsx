@@ -1,5 +1,9 @@
 import { isMinorAtLeast, resolveDeploymentMode, type Config, type Platform } from '../../core/index.ts'
-import { hostlessPresets, platformByDeploymentMode } from '../../wizard/steps/start/presets.ts'
+import {
+  hostlessPresets,
+  platformByDeploymentMode,
+  toPlatformCard,
+} from '../../wizard/steps/start/presets.ts'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from '../../ui/Cards.module.css'
@@ -59,10 +63,7 @@ function findPlatformAnswer(config: Config): Platform | typeof undecidedPlatform
   const deploymentMode = resolveDeploymentMode(config)
   // Docker implies this computer, and Standalone implies bare metal.
   if (deploymentMode) return platformByDeploymentMode[deploymentMode]
-  const platform = config.cluster.platform ?? undecidedPlatform
-  const hasOwnCard = platformAnswers.some((answer) => answer === platform)
-  // Platforms without a card, such as k3s, run on the user's servers.
-  return hasOwnCard ? platform : bareMetal
+  return toPlatformCard(config.cluster.platform) ?? undecidedPlatform
 }
 
 /** The second question has two cards: one for a host cluster, and one for a hostless deployment mode. */

@@ -64,7 +64,7 @@ test('sets aside only the settings that conflict with a preset', async () => {
   await waitFor(() => expect(config().start.presetId).toBe('throw-away'))
   expect(config().overrides).toMatchObject(overrides)
   await user.click(radio(/^Highly available/))
-  await screen.findByText('Your entry changed in “CoreDNS replicas” (High availability).')
+  await screen.findByText('This also changed “CoreDNS replicas” (High availability).')
   expect(config().overrides).toMatchObject({
     sync,
     controlPlane: { coredns: { deployment: { replicas: 2 } } },

@@ -36,7 +36,11 @@ import { UsageError } from '../usage-error.ts'
 import { type InitInput, parseStartingPoint, startingPointNameById } from './options.ts'
 import { loadChartOption } from '../input/charts.ts'
 import type { ConfigWithView } from '../../wizard/form/step.ts'
-import { describeLoweredMemory, describeSize } from '../../wizard/steps/high-availability/size-texts.ts'
+import {
+  describeEstimate,
+  describeLoweredMemory,
+  describeSize,
+} from '../../wizard/steps/high-availability/size-texts.ts'
 import { listMemoryEstimates, sizes } from '../../wizard/steps/high-availability/memory-sizes.ts'
 import { sizeQuestion } from '../../wizard/steps/high-availability/size-question.ts'
 
@@ -136,7 +140,7 @@ function explainSize(before: ConfigWithView, after: ConfigWithView): readonly st
       '--pods needs shared nodes: the memory was measured with pods that are synced to a host cluster',
     )
   const lowered = describeLoweredMemory(before, after)
-  return [describeSize(after), lowered && `With this size, ${lowered}.`, sizeQuestion.help].filter(
+  return [describeSize(after), lowered && `With this size, ${lowered}.`, describeEstimate()].filter(
     (note) => note !== null,
   )
 }

@@ -12,6 +12,13 @@ test('rules that the wizard wrote and updates are not called an entry of the use
   expect(describeSideEffects({ questionId: 'platform', stepId: 'start', ...states })).not.toContain('egress')
 })
 
+test('spot labels that follow the platform are not announced', () => {
+  const before = clicked(firstVisit(), 'platform: eks', 'which-nodes: no-spot')
+  const after = inputOf(clicked(before, 'platform: gke'))
+  const states = { stateBefore: inputOf(before), stateAfter: after, currentState: after }
+  expect(describeSideEffects({ questionId: 'platform', stepId: 'start', ...states })).toBe('')
+})
+
 function describeThrowAway(before: ReturnType<typeof firstVisit>): string {
   const after = inputOf(clicked(before, 'preset: throw-away'))
   const states = { stateBefore: inputOf(before), stateAfter: after, currentState: after }

@@ -7,6 +7,7 @@ import {
   isBackupJob,
   isSameJson,
   type Json,
+  type JsonObject,
   setAtPath,
   isUneditedManifest,
   listHostManifestTexts,
@@ -221,9 +222,10 @@ function describeOverwrittenFields(event: AnswerEvent): string | null {
     if (fieldName !== null && !isUpdateOfSetUp(event, path, oldValue ?? null)) fieldNames.add(fieldName)
   }
   if (fieldNames.size === 0) return null
+  // An earlier answer may have written the value, so the sentence does not call it the user's entry.
   const nameList = [...fieldNames].slice(0, maxNamedFields).join(', ')
-  if (fieldNames.size > maxNamedFields) return t`your entries changed in ${nameList} and other settings`
-  return t`your entry changed in ${nameList}`
+  if (fieldNames.size > maxNamedFields) return t`this also changed ${nameList} and other settings`
+  return t`this also changed ${nameList}`
 }
 
 /**
@@ -236,13 +238,13 @@ function isUpdateOfSetUp({ stateBefore, stateAfter }: AnswerEvent, path: Path, o
     ...stateAfter,
     config: { ...config, overrides: setAtPath(config.overrides, path, oldValue) },
   }
+  const hasNewValue = (values: JsonObject | undefined): boolean =>
+    values !== undefined && isSameJson(getAtPath(values, path), getAtPath(config.overrides, path))
+  const { overrides: oldValues, cluster: oldCluster } = stateBefore.config
   return setUps.some(
-    ({ updateAfterChange }) =>
-      updateAfterChange &&
-      isSameJson(
-        getAtPath(updateAfterChange(stateBefore, withOldValue), path),
-        getAtPath(config.overrides, path),
-      ),
+    ({ updateAfterChange, adaptToPlatform }) =>
+      hasNewValue(updateAfterChange?.(stateBefore, withOldValue)) ||
+      hasNewValue(adaptToPlatform?.(oldValues, oldCluster.platform, config.cluster.platform)),
   )
 }
 

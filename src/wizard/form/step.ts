@@ -193,8 +193,8 @@ export interface SummaryOptions {
 
   // The step row:
 
-  /** The step row already includes the answer, so there is no answer row. */
-  readonly isShownInStepRow?: true
+  /** While the step row already includes the answer, there is no answer row. */
+  readonly isShownInStepRow?: (input: FormState) => boolean
   /** Returns a note to show below the step row: `Control plane × 3, etcd × 3`. */
   readonly formatStepNote?: (input: FormState) => string
 
@@ -234,6 +234,8 @@ export interface QuestionEntry {
   readonly describeForStepList?: (state: DescribedState) => string
   readonly title: string
   readonly help: string
+  /** Returns a longer explanation, which is folded below the row. */
+  readonly foldedHelp?: () => { readonly title: string; readonly text: string }
   readonly answers: (input: FormState) => readonly AnswerOption[]
   /** Returns the current answer, or null if the values match none. */
   readonly read: (input: FormState) => string | null

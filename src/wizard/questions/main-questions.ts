@@ -246,6 +246,7 @@ export const mainQuestions: readonly CompleteQuestion[] = [
     // The summary has a row for this step, with a note such as `Control plane × 3, etcd × 3`. So the summary
     // need not list the replicas and volumes again as single settings.
     summary: {
+      isShownInStepRow: () => true,
       listEditsShownInStepRow: listSummarisedReplicasAndVolumes,
       formatStepNote: describeReplicaCounts,
     },

@@ -104,7 +104,7 @@ function buildQuestionInput(
   // Besides the rows of the replay, the summary has a "step row" for each step of the wizard. A step row may
   // show the answer to a question. It may also show settings, such as "Control plane × 3, etcd × 3". Those
   // settings need no further explanation, so the replay copies them from the user's config.
-  const isShownElsewhere = summaryOptions?.isShownInStepRow === true
+  const isShownElsewhere = summaryOptions?.isShownInStepRow?.(userState) === true
   const copyStepRowSettings: ReplayChange = (replayState) =>
     applyEditsToConfig(replayState, summaryOptions?.listEditsShownInStepRow?.(userState) ?? [])
 

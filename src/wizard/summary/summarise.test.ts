@@ -11,6 +11,7 @@ import {
 import { isExhaustive, sampleOf } from '../../testing/test-depth.setup.ts'
 import { environment, clicked, controlsOf, firstVisit, resultOf, typed } from '../actions/wander.fixture.ts'
 import { getDottedValue } from '../form/conditions.ts'
+import { zoneQuestionId } from '../steps/high-availability/zone-rules.ts'
 import { compareSummaries } from './differences.ts'
 import { formatSummaryMarkdown } from './markdown.ts'
 import { summariseConfig } from './summarise.ts'
@@ -181,4 +182,10 @@ test('Markdown has no secrets and no active text', () => {
   const text = textOf(typed(typed(config, '<img>', '[x](y) @all'), 'lines', 'a\n```\nb'))
   expect(text).not.toMatch(/hunter2|<img>|\[x\]|@all/)
   expect(text).toContain('````yaml')
+})
+
+test('the failures that are tolerated are said once', () => {
+  const text = textOf(clicked(firstVisit(), 'platform: eks', 'failures: two', `${zoneQuestionId}: on`))
+  expect(text).toContain('Tolerates two failed nodes, or a zone')
+  expect(text).not.toMatch(/Nodes that may fail|Also survive/)
 })

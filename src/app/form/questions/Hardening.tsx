@@ -21,7 +21,7 @@ const messages = {
   sharedKernelWarning: () =>
     t`Pods on shared nodes still share a kernel. Give untrusted tenants <nodes>private nodes</nodes>, or at least a <sandbox>sandboxed runtime</sandbox>.`,
   differenceFromGuide: () =>
-    t`Unlike vCluster’s hardening guide, this adds no admission control and does not turn off real nodes.`,
+    t`Unlike vCluster’s hardening guide, this adds no admission control. If “Real nodes” is on in Workloads, tenants still see the host’s nodes.`,
   turnOn: () => t`Turn on all`,
   turnOff: () => t`Turn off again`,
 }

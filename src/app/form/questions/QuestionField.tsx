@@ -16,6 +16,8 @@ import { FieldFrame } from '../fields/FieldFrame.tsx'
 import { findDefaultAnswer } from '../shown.ts'
 import { FieldLayoutContext } from '../fields/field-layout.ts'
 import { useImpossibleAnswers } from '../../base/form/use-impossible-answers.ts'
+import { Prose } from '../../../ui/Prose.tsx'
+import styles from './Questions.module.css'
 
 // The form field for a multiple-choice question, whose answers each set several values. It is a switch, a
 // drop-down or a row of buttons.
@@ -51,6 +53,7 @@ export function QuestionField({ question }: { readonly question: QuestionEntry }
   // An inline cell stands beside other fields, but outside of a table.
   const isInTable = tableCell !== null && !tableCell.isInline
   const controlKind = chooseAnswerControl(question, { isInTable })
+  const foldedHelp = question.foldedHelp?.()
   return (
     <FieldFrame
       id={controlId}
@@ -60,7 +63,19 @@ export function QuestionField({ question }: { readonly question: QuestionEntry }
       help={missingSettingReason ?? (helpWhileDisabled || translate(question.help))}
       runningValue={status.runningAnswerTitle}
       hostRequirements={status.hostRequirements}
-      contentBelow={<AlsoChangedSettingsNote controlId={question.questionId} stepId={stepId} />}
+      contentBelow={
+        <>
+          {foldedHelp && (
+            <details className={styles['foldedHelp']}>
+              <summary>{foldedHelp.title}</summary>
+              <p>
+                <Prose text={foldedHelp.text} />
+              </p>
+            </details>
+          )}
+          <AlsoChangedSettingsNote controlId={question.questionId} stepId={stepId} />
+        </>
+      }
       hasSeveralInputs={controlKind === 'buttons'}
     >
       <AnswerControl

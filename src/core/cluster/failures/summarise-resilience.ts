@@ -35,12 +35,12 @@ export function describeHostAssumptions(installation: InstallationModel): string
   const isRoomChecked = nodes.some(({ size }) => size) && fitPods(nodes, workloads).isRoomChecked
   const uncheckedFacts = [
     unstatedCountNames.includes('zones') && t`zones`,
-    hasUnreadLabels && t`labels`,
+    hasUnreadLabels && t`node labels`,
   ].filter(Boolean)
   const sentences: string[] = []
   if (addsNodes) sentences.push(t`Assumes that nodes are added`)
   else if (hasGuessedTaints) sentences.push(t`Taints assumed`)
-  if (isRoomChecked) sentences.push(t`Other pods not counted`)
+  if (isRoomChecked) sentences.push(t`Assumes empty nodes`)
   else if (!addsNodes && uncheckedFacts.length > 0) uncheckedFacts.push(t`node sizes`)
   else if (!addsNodes) sentences.push(t`Node sizes not checked`)
   if (uncheckedFacts.length > 0) sentences.push(t`Not checked: ${uncheckedFacts.join(', ')}`)

@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { affinityListKeys } from '../topology/scheduling/anti-affinity.ts'
 import { countNeededNodesAndZones, listSpreadNeeds } from '../footprint/needed-nodes.ts'
 import type { Workload } from '../topology/workloads.ts'
+import { spotLabels } from '../../chart/facts/node-labels.ts'
 import { type Platform, getPlatformFacts } from '../../chart/facts/platform.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { formatCommandText, type ShellOption } from '../../text/shell/command.ts'
@@ -69,7 +70,22 @@ export function buildMatchingNodeCheck(alternatives: readonly LabelAlternative[]
     selectors.length === 1
       ? t`A node has the labels ${selector}`
       : t`A node matches one of these: ${selectors.join('; ')}`
-  return { id, requiredObject, title, command }
+  return {
+    id,
+    requiredObject,
+    title: excludesOnlySpotNodes(alternatives) ? t`A node is not a spot node` : title,
+    command,
+  }
+}
+
+function excludesOnlySpotNodes(alternatives: readonly LabelAlternative[]): boolean {
+  const requirements = alternatives.flat()
+  return (
+    requirements.length > 0 &&
+    requirements.every(
+      ({ key, operator, values }) => operator === 'NotIn' && values.join() === spotLabels.get(key),
+    )
+  )
 }
 
 /** kubectl titles a column with the end of the label's key. The host facts give these titles a meaning. */
@@ -182,7 +198,7 @@ function buildNodeCountCheck(alternatives: readonly LabelAlternative[], nodeCoun
     // The count is part of the ID, so that a user who confirms 1 node does not confirm 3.
     id: `${singleNodeCheck.id}/${nodeCount}`,
     requiredObject: { ...singleNodeCheck.requiredObject, count: nodeCount },
-    title,
+    title: excludesOnlySpotNodes(alternatives) ? t`At least ${nodeCount} nodes are not spot nodes` : title,
   }
 }
 

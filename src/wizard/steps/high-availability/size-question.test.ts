@@ -81,7 +81,7 @@ test.each([
   { config: typed(ha, requestPath, '1050Mi'), text: 'The request is used up at about 600 pods.' },
   { config: typed(ha, requestPath, '4Gi'), text: 'etcd’s request is used up at about 3,300 pods.' },
   { config: small, text: 'below idle use' },
-  { config: large, text: 'beyond the 5,000 measured' },
+  { config: large, text: 'at least 5,000 pods' },
 ])('own values say "$text", and return after other sizes and stores', ({ config, text }) => {
   expect(describeSize(inputOf(config))).toContain(text)
   expect(viewOf(clicked(config, 'pods: 2500', 'pods: own')).valuesYaml).toBe(viewOf(config).valuesYaml)

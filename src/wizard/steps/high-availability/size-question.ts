@@ -11,7 +11,7 @@ import {
 } from './memory-sizes.ts'
 import { applyEditsToConfig } from '../../actions/question-input.ts'
 import { countComponentReplicas, podComponentPaths } from '../../form/pod-components.ts'
-import { describeOwnRequest } from './size-texts.ts'
+import { describeEstimate, describeOwnRequest } from './size-texts.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { listSavedAnswers } from '../../actions/saved-answers.ts'
 import { syncsWorkloadsToHost } from '../../form/field.ts'
@@ -27,8 +27,9 @@ export const sizeQuestion: QuestionEntry = {
   // Findings and links about an amount belong to its field in "CPU and memory".
   paths: [],
   dependsOnPaths: [podComponentPaths.controlPlane, 'controlPlane.backingStore'],
-  title: 'How many pods?',
-  help: 'Memory is estimated from one run with ordinary pods; CPU is not estimated. Add 0.6Gi for every 100 large CRDs.',
+  title: 'How many workload pods?',
+  help: '',
+  foldedHelp: () => ({ title: t`How the memory is estimated`, text: describeEstimate() }),
   when: syncsWorkloadsToHost,
   summary: {
     title: 'Memory',

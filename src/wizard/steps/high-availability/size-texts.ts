@@ -12,10 +12,13 @@ import { podComponentPaths } from '../../form/pod-components.ts'
 import { t } from '../../../i18n/index.ts'
 import { toNonEmptyTextOr } from '../../form/format-values.ts'
 
-// The sentences about the answer to "How many pods?", for the page and for `init`.
+// The sentences about the answer to "How many workload pods?", for the page and for `init`.
 
 const readQuantity = ({ view }: ConfigWithView, path: Path): string =>
   toNonEmptyTextOr(getAtPath(view.effectiveValues, path), '')
+
+export const describeEstimate = (): string =>
+  t`Memory is estimated from one run with ordinary pods; CPU is not estimated. Add 0.6Gi for every 100 large CRDs.`
 
 export function describeSize(state: ConfigWithView): string | null {
   const size = readSize(state)
@@ -56,7 +59,7 @@ export function describeOwnRequest(state: ConfigWithView): string | null {
   }
   const [smallest] = capacities.toSorted((a, b) => a.pods - b.pods)
   if (!smallest)
-    return t`The request lasts beyond the ${formatPodCount(measuredMemory.maxPods)} measured pods.`
+    return t`The memory request is enough for at least ${formatPodCount(measuredMemory.maxPods)} pods.`
   const { isEtcd, pods } = smallest
   if (pods === 0) return isEtcd ? t`etcd’s request is below idle use.` : t`The request is below idle use.`
   return isEtcd

@@ -7,7 +7,7 @@ import {
 import { requiredZoneCount, type FormView, type Config, type Edit } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { PodComponentId } from '../../form/pod-components.ts'
-import type { ConfigWithView, DescribedView, FormState } from '../../form/step.ts'
+import type { ConfigWithView, DescribedState, DescribedView, FormState } from '../../form/step.ts'
 import { defineSwitch, diffOverridesToEdits } from '../../form/switch.ts'
 import { findMissedFailureTolerance } from './failures.ts'
 import { hasRequiredZoneRules, preferZones, requireZones, zoneQuestionId } from './zone-rules.ts'
@@ -27,18 +27,22 @@ export const zoneSwitch = defineSwitch(
       isZoneSwitchOn(config, view) ? null : explainZoneObstacle(config, view),
     areAnswerSettingsEdited: (state) => (findZoneGap(state)?.kind ?? 'obstacle') !== 'obstacle',
     summary: {
+      isShownInStepRow: (state) => describeForStepList(state) !== '' && !findZoneGap(state),
       formatAnswer: (state) => {
         const gap = findZoneGap(state)
         return gap && describeZoneGap(gap)
       },
     },
-    // This continues a text such as "Tolerates one failed node", but not "The API is down".
-    describeForStepList: ({ config, view }) =>
-      survivesZoneFailure(config, view) && toleratesNodeFailures(view) ? t`or a zone` : '',
+    describeForStepList,
   },
   isZoneSwitchOn,
   buildZoneSwitchEdits,
 )
+
+/** This continues a text such as "Tolerates one failed node", but not "The API is down". */
+function describeForStepList({ config, view }: DescribedState): string {
+  return survivesZoneFailure(config, view) && toleratesNodeFailures(view) ? t`or a zone` : ''
+}
 
 /** Hand-written rules count only if they keep the whole promise, because the switch cannot take them back. */
 function isZoneSwitchOn(config: Config, view: FormView): boolean {

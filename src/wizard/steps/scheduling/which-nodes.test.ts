@@ -215,3 +215,8 @@ test('each example is valid for its field, and each answer has a title', () => {
     { value: 'pool', title: 'A node pool' },
   ])
 })
+
+test('the checklist names spot nodes, and not their labels', () => {
+  const { manualHostChecks } = viewOf(clicked(firstVisit(), 'platform: eks', 'which-nodes: no-spot'))
+  expect(manualHostChecks.map(({ title }) => title)).toContain('At least 3 nodes are not spot nodes')
+})

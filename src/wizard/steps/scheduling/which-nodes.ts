@@ -34,7 +34,7 @@ export const whichNodesQuestion: QuestionEntry = {
   // The wizard's summary is a table. Its row for the whole Scheduling step already names the answer and the
   // pool. So the summary needs no further row for either of them.
   summary: {
-    isShownInStepRow: true,
+    isShownInStepRow: () => true,
     lensPartsWithoutRow: [poolNameLens.partName],
   },
   title: 'Nodes',
