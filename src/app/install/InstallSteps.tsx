@@ -107,8 +107,12 @@ function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
           {hasHostCluster ? messages.unchangeableSettings() : messages.unchangeableSettingsWithoutHost()}
         </p>
       )}
-      {step.id === stepIds.waitUntilRunning && <TroubleshootLink />}
-      {step.id === stepIds.waitUntilRunning && hasHostCluster && <DiskCheckLink />}
+      {step.id === stepIds.waitUntilRunning && (
+        <p className={styles['links']}>
+          <TroubleshootLink />
+          {hasHostCluster && <DiskCheckLink />}
+        </p>
+      )}
     </li>
   )
 }
@@ -133,9 +137,9 @@ function HostCheckButton(): React.JSX.Element {
 
 function TroubleshootLink(): React.JSX.Element {
   return (
-    <p>
+    <span>
       {messages.unexpectedResultPrompt()} <a href="#broken">{messages.troubleshoot()}</a>
-    </p>
+    </span>
   )
 }
 
@@ -145,12 +149,12 @@ function DiskCheckLink(): React.JSX.Element | null {
   )
   if (!hasEtcdPods) return null
   return (
-    <p>
+    <span>
       {messages.diskCheckPrompt()}{' '}
       <a href="#runbook" onClick={() => openRunbookChapter('disks')}>
         {messages.checkDisks()}
       </a>
-    </p>
+    </span>
   )
 }
 
