@@ -97,6 +97,8 @@ export interface FieldEntry {
   readonly optionLabels?: Readonly<Record<string, string>>
   /** Suggests values. The user may enter others. */
   readonly suggestions?: SuggestionProvider
+  /** Returns a line to show below the field. An error or a finding at the field replaces it. */
+  readonly describeValue?: (state: FormState) => string | null
   readonly when?: ConfigCondition
   /**
    * The condition under which the chart renders the value as a Go template. The field then lists the
@@ -192,8 +194,8 @@ export interface SummaryOptions {
 
   // The step row:
 
-  /** The step row already includes the answer, so there is no answer row. */
-  readonly isShownInStepRow?: true
+  /** While the step row already includes the answer, there is no answer row. */
+  readonly isShownInStepRow?: (input: FormState) => boolean
   /** Returns a note to show below the step row: `Control plane × 3, etcd × 3`. */
   readonly formatStepNote?: (input: FormState) => string
 
@@ -233,6 +235,8 @@ export interface QuestionEntry {
   readonly describeForStepList?: (state: DescribedState) => string
   readonly title: string
   readonly help: string
+  /** Returns a longer explanation, which is folded below the row. */
+  readonly foldedHelp?: () => { readonly title: string; readonly text: string }
   readonly answers: (input: FormState) => readonly AnswerOption[]
   /** Returns the current answer, or null if the values match none. */
   readonly read: (input: FormState) => string | null

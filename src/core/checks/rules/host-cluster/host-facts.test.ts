@@ -109,7 +109,7 @@ test.each<[about: string, id: string, overrides: JsonObject, changes: Partial<Co
     'on-premises/host',
     {},
     {},
-    'warning storageclass-hdd: bulk-hdd uses hard disks, which are too slow for the control plane: API requests time out. Use fast.',
+    'warning storageclass-hdd: bulk-hdd uses hard disks, which are too slow for the control plane: API requests may time out. Use fast.',
   ],
   [
     'a class that does not exist',
