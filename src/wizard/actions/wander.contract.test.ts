@@ -188,6 +188,7 @@ const related = [
   /^(?:distro|chart|kubernetes-minor)$/,
   /^(?:quota|default-limits)$/,
   /^(?:option\.rootless|pod-security)$/,
+  /^(?:option\.rootless|non-root)$/,
   /^(?:storage-classes|own-volumes)$/,
 ]
 
