@@ -153,7 +153,7 @@ function describeCostAndRisk(config: Config, view: FormView): string | null {
   return sentences.join(' ') || null
 }
 
-function updateJob(values: JsonObject, change: (manifest: string) => string): JsonObject {
+export function updateJob(values: JsonObject, change: (manifest: string) => string): JsonObject {
   const manifestsText = getDottedValue(values, manifestsPath)
   const adaptedText = updateManifests(manifestsText, isBackupJob, change)
   return adaptedText === manifestsText ? values : withDottedValue(values, manifestsPath, adaptedText)

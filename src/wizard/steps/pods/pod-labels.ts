@@ -9,7 +9,6 @@ import {
   parsersByFormat,
   setBackupLabels,
   hasBackupLabels,
-  updateManifests,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
@@ -18,6 +17,8 @@ import { yamlExamples } from '../../form/yaml-examples.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { manifestsPath } from '../persistence/backup-job-fields.ts'
 import { listPods } from './pod-policy.ts'
+import { toRow } from '../../form/field.ts'
+import { updateJob } from '../persistence/etcd-backups.ts'
 
 // The field for the labels that all of vCluster's pods and workloads have in common. A label that only some
 // of them have is neither shown nor changed here.
@@ -81,8 +82,7 @@ const labelsField: FieldEntry = {
 }
 
 export const podLabelsRow: FormRow = {
-  title: labelsField.title,
-  entries: [labelsField],
+  ...toRow(labelsField),
   note: (config, view) => {
     const sentences = []
     if (listPods({ config, view }).some(({ labelPaths }) => labelPaths.length === 0))
@@ -112,8 +112,5 @@ function followChange(before: FormState, after: FormState): JsonObject {
   const labels = readCommonLabels(values, newPaths)
   const manifests = getDottedValue(values, manifestsPath)
   if (isSameJson(labels, oldLabels) && manifests === getDottedValue(oldValues, manifestsPath)) return values
-  const newManifests = updateManifests(manifests, isBackupJob, (job) =>
-    setBackupLabels(job, { shouldInherit: labels !== undefined }),
-  )
-  return newManifests === manifests ? values : withDottedValue(values, manifestsPath, newManifests)
+  return updateJob(values, (job) => setBackupLabels(job, { shouldInherit: labels !== undefined }))
 }

@@ -42,7 +42,7 @@ const listFailingPods = (policy: PodPolicy, state: ConfigWithView): readonly Pod
   listPods(state).filter((pod) => !policy.isMet(pod, state))
 
 export const isPolicyOn = (policy: PodPolicy, state: ConfigWithView): boolean =>
-  listFailingPods(policy, state).length === 0
+  listPods(state).every((pod) => policy.isMet(pod, state))
 
 export function buildPolicyEdits(policy: PodPolicy, state: FormState, isOn: boolean): readonly Edit[] {
   if (!isOn) return listPods(state).flatMap((pod) => policy.buildOffEdits(pod, state))
