@@ -16,6 +16,7 @@ import { collectValuesFileFacts } from './causes/file-facts.ts'
 import { identifyDiagnosedCluster } from './diagnosed-cluster.ts'
 import { selectCauses } from './select-causes.ts'
 import type { SubjectOfLine } from './evidence/subject.ts'
+import { buildAdmissionAnswer } from './admission/installation.ts'
 
 // Explains one problem. A problem is a symptom of one object in the pasted text, and that object is its
 // "subject". The explanation has an "answer" for each possible cause: its title, how to confirm it, and how
@@ -52,7 +53,8 @@ export function explainProblem(
   const generalCommand = suggestGeneralCommand(investigation)
   const { evidence: parsedOutput } = outputWithClusters
   const mainAnswer = replaceCheckIfAlreadyPasted(
-    buildCauseAnswer(causes.mainCause, investigation, fileFacts),
+    buildAdmissionAnswer(causes.mainCause, investigation, fileFacts) ??
+      buildCauseAnswer(causes.mainCause, investigation, fileFacts),
     generalCommand,
     parsedOutput,
   )

@@ -99,7 +99,7 @@ function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
       ) : (
         <StepBody step={step} needsBash={needsBash} />
       )}
-      {step.id === stepIds.checkHost && guide.trial && <TrialRow trial={guide.trial} />}
+      {step.id === stepIds.checkHost && guide.buildTrial && <TrialRow buildTrial={guide.buildTrial} />}
       {step.id === stepIds.addLicence && hasHostCluster && <FreeAlternativesOffer />}
       {isMainStep && (
         <p>

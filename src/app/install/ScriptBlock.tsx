@@ -43,7 +43,10 @@ export function ScriptBlock({
   const inputLineCount = input.split('\n').length - 1
   const isCollapsible = inputLineCount > maxShownInputLines && !isAlwaysExpanded
   const isInputShown = !isCollapsible || isExpanded
-  const firstLine = textBeforeInput.split('\n', 1)[0]?.replace(lineContinuationPattern, '') ?? ''
+  // PowerShell has the command behind its input.
+  const commands =
+    script.shell === 'powershell' && input ? textAfterInput.replace("'@ | ", '') : textBeforeInput
+  const firstLine = commands.split('\n', 1)[0]?.replace(lineContinuationPattern, '') ?? ''
   return (
     <div className={styles['commands']}>
       <div className={styles['copy']}>

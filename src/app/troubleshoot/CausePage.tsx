@@ -35,6 +35,7 @@ import { FaultySetting } from './FaultySetting.tsx'
 import { hasOpenValuesFile } from './diagnosis-input.ts'
 import { ShellCommands } from '../base/export/ShellCommands.tsx'
 import { Prose } from '../../ui/Prose.tsx'
+import { PolicyControlStep } from './PolicyControlStep.tsx'
 
 // The Troubleshoot page for one possible cause of an error: the setting behind it, a command that confirms
 // it, and the steps that fix it.
@@ -61,6 +62,8 @@ export function CausePage({ recognisedMessage, cause, causeIndex }: CausePagePro
   // longer ones.
   const { excerpt, means: meaning, also: otherSymptoms, conflict: otherClusterNote } = recognisedMessage
   const isFileForOtherCluster = otherClusterNote !== null
+  // A link to one of the settings would lead away from the control that covers all of them.
+  const hasControl = !isFileForOtherCluster && cause.steps.some(({ control }) => control)
   const allCommands = [cause.check.command, ...cause.steps.flatMap(({ commands }) => commands)]
   return (
     <>
@@ -76,7 +79,7 @@ export function CausePage({ recognisedMessage, cause, causeIndex }: CausePagePro
       ))}
       <NameFields commands={allCommands} />
       <Panel>
-        {cause.setting && (
+        {cause.setting && !hasControl && (
           <FaultySetting setting={cause.setting} isFileForOtherCluster={isFileForOtherCluster} />
         )}
         <ConfirmationCheck check={cause.check} causeIndex={causeIndex} />
@@ -168,14 +171,20 @@ function RepairSection({ cause, isFileForOtherCluster }: RepairProps): React.JSX
       <WhatNotToDo texts={thingsNotToDo} />
       {canOfferFix && <FixButton ruleId={fixingRuleId} onApplied={() => headingRef.current?.focus()} />}
       <ol className={commandStyles['steps']}>
-        {steps.map((step) => (
-          <RepairStepItem
-            key={step.text}
-            step={step}
-            cause={cause}
-            isFileForOtherCluster={isFileForOtherCluster}
-          />
-        ))}
+        {steps.map((step) => {
+          const { text, control } = step
+          if (!control || isFileForOtherCluster)
+            return (
+              <RepairStepItem
+                key={text}
+                step={step}
+                cause={cause}
+                isFileForOtherCluster={isFileForOtherCluster}
+              />
+            )
+          const isFirst = step === steps.find((other) => other.control === control)
+          return isFirst && <PolicyControlStep key={control} control={control} steps={steps} />
+        })}
       </ol>
       {needsFileForSimulation && (
         <Button icon="open" onClick={() => navigate('open')}>

@@ -27,7 +27,9 @@ interface UserHints {
 export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: UserHints): DiagnosisInput {
   const { config, view, areOutputsReady } = getWizardState()
   const { previous: runningRelease } = config.cluster
-  const hasValuesFile = hasOpenValuesFile()
+  // The trial that Install prints has the names and values of the form, even if those are only assumed.
+  const isOwnTrial = ['/', '"'].some((start) => text.includes(`${start}${config.release.name}-trial-`))
+  const hasValuesFile = isOwnTrial || hasOpenValuesFile()
   // The view has the findings and manifests for the chart version in the form. If the user is preparing an
   // upgrade, they do not describe the running cluster.
   const formMinor = config.chart
@@ -41,7 +43,7 @@ export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: U
     text,
     values: hasValuesFile ? config.overrides : null,
     valuesFileNames: [getValuesFileName(config)],
-    release: { ...pickStatedReleaseFields(config), ...nonEmptyNames },
+    release: { ...(isOwnTrial ? config.release : pickStatedReleaseFields(config)), ...nonEmptyNames },
     chartVersion:
       runningRelease?.version ?? (runningRelease ? formatChartVersion(runningRelease.chart) : undefined),
     ...(canUseView && { valuesAnalysis: pickValuesAnalysis(view) }),

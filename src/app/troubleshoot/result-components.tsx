@@ -78,7 +78,7 @@ export function CollapsedSymptomList({
       <Fold title={title} summary={symptoms.length} open={isOpen} onToggle={() => setOpen(!isOpen)}>
         <ul>
           {symptoms.map(({ symptom, means: meaning, excerpt }) => (
-            <li key={symptom}>
+            <li key={`${symptom} ${excerpt.line}`}>
               {meaning}
               <ExcerptText {...excerpt} isSmall />
             </li>

@@ -288,3 +288,20 @@ test('the namespace is not derived from the name', async () => {
   await screen.findByRole('textbox', { name: 'Namespace' })
   expect(pageText()).not.toContain('vcluster-blue')
 })
+
+test.each([
+  { rule: 'Do not run as root.', control: 'Run without root and privileges', row: 'non-root' },
+  { rule: 'Use a read-only root.', control: 'Read-only root file system', row: 'read-only-root' },
+  { rule: 'Add the label team.', control: 'Labels on vCluster’s own pods', row: 'common-labels' },
+  { rule: 'Use our registry.', control: 'Registry for all images', row: 'defaultImageRegistry' },
+])('a rejected trial of the form leads to $control', async ({ rule, control, row }) => {
+  const { user } = await openBroken()
+  const { name, namespace } = defaultConfig.release
+  await user.paste(
+    `The pods "${name}-trial-control-plane-1of5" is invalid: ValidatingAdmissionPolicy 'a' denied request: ${rule}`,
+  )
+  const link = await screen.findByRole('button', { name: control })
+  expect(useDiagnosisState.getState().knownMessage?.about.namespace).toBe(namespace)
+  await user.click(link)
+  await waitFor(() => expect(document.activeElement?.closest(`[data-path$="${row}"]`)).toBeTruthy())
+})

@@ -2,7 +2,12 @@ import { describeUnreadyPods } from '../../core/cluster/host/index.ts'
 import { derive } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject, type LoadedChart, deriveTopology } from '../../core/index.ts'
 import type { ImportedRelease } from '../../import/index.ts'
-import { type DiagnosisInput, diagnoseInput, loadDiagnosisReferenceData } from '../../diagnosis/index.ts'
+import {
+  type DiagnosisInput,
+  diagnoseInput,
+  loadDiagnosisReferenceData,
+  readTrialAnswer,
+} from '../../diagnosis/index.ts'
 import { buildRunbook } from '../../operate/runbook/runbook.ts'
 import {
   type PathOrText,
@@ -89,9 +94,14 @@ async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<Diagn
   assertNotChartPath(request.chart)
   // An unknown version is an error even without a values file.
   if (request.chart !== undefined) await loadChartOption(io, request.chart)
-  const loadedRelease = await loadReleaseFromValuesFiles(request, io)
+  if (request.text === '-' && request.file?.includes('-')) {
+    throw new UsageError('standard input can be the text or the values file, not both')
+  }
   const pastedFile = await readPathOrText(io, request.text)
   if (pastedFile.encoding === null) throw new UsageError(`${pastedFile.name} is not a text file`)
+  const loadedRelease = await loadReleaseFromValuesFiles(request, io, {
+    isTrial: readTrialAnswer(pastedFile.text) !== null,
+  })
   // Tells the user about problems in the values files, such as a duplicate key or invalid YAML.
   if (loadedRelease) printRemarksAndGetRelease(io, loadedRelease.inputFiles, loadedRelease.importResult)
 
@@ -112,16 +122,15 @@ async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<Diagn
 async function loadReleaseFromValuesFiles(
   request: DiagnoseRequest,
   io: ReadingIo,
+  { isTrial }: { readonly isTrial: boolean },
 ): Promise<LoadedRelease | null> {
   if (!request.file) return null
-  if (request.text === '-' && request.file.includes('-')) {
-    throw new UsageError('standard input can be the text or the values file, not both')
-  }
   // The release gets no default name or namespace, because the pasted text may supply them.
   const noDefaultNames = { name: '', namespace: '' }
   // A header comment at the top of a values file can state the chart version. We ignore that comment, because
-  // an outdated version would rule out true causes and appear in the commands that we suggest.
-  const loadOptions = { ...request, ignoresHeader: true }
+  // an outdated version would rule out true causes and appear in the commands that we suggest. A trial,
+  // however, was rendered with that version.
+  const loadOptions = { ...request, ignoresHeader: !isTrial }
   return loadRelease(io, loadOptions, noDefaultNames)
 }
 

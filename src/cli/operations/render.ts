@@ -38,7 +38,7 @@ export const renderOptionsWithExplainFlag = {
   },
   trial: {
     type: 'flag',
-    help: 'print only pods, claims and Roles, for "kubectl create --dry-run=server -f -"',
+    help: 'print inert pods, claims, Roles and workloads, for "kubectl create --dry-run=server -f -"',
   },
 } as const satisfies OptionTable
 

@@ -26,7 +26,7 @@ import { applyValuesPseudoCommand, hasKnownChartVersion } from './template-words
 // step.
 
 /** An instruction as the user sees it. The field names are part of the JSON output. */
-export interface FormattedInstruction {
+export interface FormattedInstruction extends Pick<RepairStep, 'control'> {
   readonly text: string
   readonly commands: readonly string[]
   /** True if one of the commands changes the cluster, so that the user should first confirm the cause. */
@@ -36,7 +36,7 @@ export interface FormattedInstruction {
 }
 
 /** An instruction whose commands are still objects, each with its text and with what it changes. */
-interface Instruction extends Pick<RepairStep, 'runbook'> {
+interface Instruction extends Pick<RepairStep, 'runbook' | 'control'> {
   readonly text: string
   readonly commands: readonly PrintedCommand[]
 }
@@ -164,8 +164,8 @@ function expandStep(step: RepairStep, repairContext: RepairContext): readonly In
 
   const templates = (step.commands ?? []).flatMap((template) => repeatPerVolumeClaim(template, repairContext))
   const commands = templates.map((template) => buildCommandForInstallation(template, repairContext))
-  if (step.runbook === undefined) return [{ text: stepText, commands }]
-  return [{ text: stepText, commands, runbook: step.runbook }]
+  const { runbook, control } = step
+  return [{ text: stepText, commands, ...(runbook && { runbook }), ...(control && { control }) }]
 }
 
 /**

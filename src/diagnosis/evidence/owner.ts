@@ -155,7 +155,7 @@ function matchControlPlaneOrEtcdName(
 }
 
 /** Matches the start of a name such as `dev-backup-123`. */
-const backupNamePattern = /^(?<clusterName>.+)-backup-/
+const backupNamePattern = /^(?<clusterName>.+)-backup(?:-|$)/
 
 /** Returns the known cluster `dev` for a name such as `dev-backup-123`, and null for other names. */
 function findClusterOfBackupPod(

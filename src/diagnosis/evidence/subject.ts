@@ -2,6 +2,7 @@ import { vclusterConnectContextPattern, type VirtualClusters } from './clusters.
 import { type ParsedOutput, kubeletPodPattern } from './evidence.ts'
 import { findMembershipOfLine, type LineInContext, type LineMembership } from './line-membership.ts'
 import { findMentionedObjectName, type MentionedObjectName } from './names-in-message.ts'
+import { classifyKind, denialPattern, findDeniedObject, takeErrorLines } from './denials.ts'
 
 // Finds the Kubernetes object that a line of pasted output is about. Four sources can name that object. From
 // the most specific to the least, they are:
@@ -77,6 +78,10 @@ function isSchemaErrorOfOtherChart(lineIndex: number, output: ParsedOutput): boo
 
 function findObjectInMessage(context: LineInContext, output: ParsedOutput): MentionedObjectName {
   const objectInLine = findMentionedObjectName(context.line)
+  if (!objectInLine.name && denialPattern.test(context.line)) {
+    const denied = findDeniedObject(takeErrorLines(output.allLines, context.lineIndex).join(' '))
+    if (denied.name && classifyKind(denied.kind)) return denied
+  }
   const isObjectKnown = Boolean(objectInLine.name || context.rowObject?.name || context.describedObject)
   if (isObjectKnown) return objectInLine
   return findScheduledPod(context.lineIndex, output) ?? objectInLine

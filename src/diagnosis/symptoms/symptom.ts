@@ -190,6 +190,9 @@ export interface Cause {
 
 export interface RepairStep {
   readonly text: string
+  /** The advice of `admission` replaces this step, if the rejected object is one of the release's own. */
+  readonly isFallbackAdvice?: true
+  readonly control?: PolicyControl
   /** Whether the step changes the values file, which must then be applied. */
   readonly editsValuesFile?: boolean
   /** The special value `apply` stands for the command that applies the values file. */
@@ -199,3 +202,6 @@ export interface RepairStep {
   /** Takes the commands of the step from one of the runbook's procedures for etcd members. */
   readonly etcdMemberProcedure?: 'replace-one' | 'back-up-one' | 'rejoin'
 }
+
+/** A control of the page that makes a change for all of vCluster's own pods. */
+export type PolicyControl = 'non-root' | 'read-only-root' | 'labels' | 'registry'

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { diagnoseInput } from '../diagnose.ts'
 import { loadDiagnosisReferenceData } from '../reference-data.ts'
+import { formatTrialWorkloadName } from '../../core/cluster/topology/trial/names.ts'
 
 const facts = await loadDiagnosisReferenceData()
 const diagnose = (lines: string[], name = 'shop') =>
@@ -34,6 +35,19 @@ test.each([
 
 test('the trial of another release is no pass', () =>
   expect(diagnose(pass, 'blog')).not.toHaveProperty('isTrialPassed'))
+
+test('a workload with a shortened name belongs to the trial of a long release', () => {
+  const release = 'a'.repeat(50)
+  const name = formatTrialWorkloadName({ release, part: 'backup', position: 2, total: 2 })
+  const lines = [`pod/${release}-trial-backup-1of2`, `cronjob.batch/${name}`]
+  expect(name).toHaveLength(52)
+  expect(
+    diagnose(
+      lines.map((line) => `${line} created (server dry run)`),
+      release,
+    ),
+  ).toHaveProperty('isTrialPassed')
+})
 
 const memory = 'maximum memory usage per Container is 100Mi, but limit is 4Gi'
 test.each([

@@ -1,21 +1,25 @@
-import type { DiagnosedMessage, InconclusiveDiagnosis, KnownCauseDiagnosis } from '../diagnosis.ts'
+import type {
+  DiagnosedMessage,
+  InconclusiveDiagnosis,
+  KnownCauseDiagnosis,
+  SeenSymptom,
+} from '../diagnosis.ts'
 import type { DiagnosisInput } from '../input.ts'
 import type { DiagnosisReferenceData } from '../reference-data.ts'
-import type { Path } from '../../core/text/json.ts'
 import { type ShellOption, formatCommandText } from '../../core/text/shell/command.ts'
-import type { TrialAnswer, TrialRejection } from './read-answer.ts'
+import type { TrialAnswer, TrialEntry } from './read-answer.ts'
 import {
-  type TrialName,
   describeTrialLimits,
   formatTrialName,
   trialLabelKey,
+  trialResources,
 } from '../../core/cluster/topology/trial/names.ts'
-import { buildSettingAtFault } from '../setting.ts'
-import { findControlPlaneWorkload } from '../../core/cluster/topology/workloads.ts'
-import { findTrialCause } from './causes.ts'
-import { formatPath } from '../../core/text/values/tree.ts'
+import { type AdmissionAdvice, type Rejection, adviseOnRejections } from '../admission/advice.ts'
+import { findAdmissionCause } from '../admission/causes.ts'
+import { findDeniedObject } from '../evidence/denials.ts'
+import { identifyRejectedObjects } from './identify-objects.ts'
 import { maskSecrets } from '../mask-secrets.ts'
-import { t } from '../../i18n/index.ts'
+import { getLanguageId, t } from '../../i18n/index.ts'
 
 // Explains the host cluster's answer to `render --trial`.
 
@@ -24,33 +28,36 @@ const maxExcerptLength = 600
 export function diagnoseTrial(
   answer: TrialAnswer,
   input: DiagnosisInput,
-  referenceData: DiagnosisReferenceData,
+  { findSettingVersions }: DiagnosisReferenceData,
 ): KnownCauseDiagnosis | InconclusiveDiagnosis {
-  const { release, total, acceptedPositions, wereObjectsCreated } = answer
+  const { release, total, listed } = answer
+  const acceptedCount = listed.filter(({ outcome }) => outcome === 'accepted').length
+  const wereObjectsCreated = listed.some(({ outcome }) => outcome === 'created')
   const statedName = input.release?.name ?? release
   const conflict =
     statedName === release ? null : t`This trial is for ${release}, but the values are for ${statedName}.`
   const knownInput = conflict === null ? input : { text: input.text, values: null }
   const namespace = findNamespace(answer, knownInput)
-  const kinds = 'pods,persistentvolumeclaims,roles,clusterroles'
-  const listCommand = `kubectl get ${kinds} --selector=${trialLabelKey}=${release} --namespace=${namespace}`
+  const listCommand = `kubectl get ${trialResources} --selector=${trialLabelKey}=${release} --namespace=${namespace}`
   const createdNote = t`kubectl ran without --dry-run=server, and has created these objects. They start nothing, but count against quotas: delete all with the label ${trialLabelKey}.`
   const notes = [...(conflict === null ? [] : [conflict]), ...(wereObjectsCreated ? [createdNote] : [])]
 
-  const [recognizedMessage, ...others] = answer.rejections.map((rejection, index) => {
-    // kubectl reports in the order of the objects, so the first error belongs to the control plane if that
-    // was rejected.
-    const isControlPlane =
-      index === 0 && acceptedPositions.size + answer.rejections.length === total && !acceptedPositions.has(1)
-    const part = rejection.name?.part ?? (isControlPlane ? 'control-plane' : guessPart(rejection.text))
-    return describeRejection(rejection, { release, namespace, part, notes }, knownInput, referenceData)
-  })
-  if (recognizedMessage) {
-    const also = others.map(({ symptom, means, excerpt, answers: [{ title, setting }] }) => ({
-      symptom,
-      means: `${means} ${title}${setting ? ` (${formatPath(setting.path)})` : ''}.`,
-      excerpt,
-    }))
+  const rejections = identifyRejectedObjects(answer, knownInput)
+  const [first, ...others] = rejections
+  if (first) {
+    const advice = adviseOnRejections(rejections, knownInput, { isTrial: true, findSettingVersions })
+    const recognizedMessage = describeRejection(first, describeObjects(release, rejections), {
+      release,
+      namespace,
+      notes,
+      advice,
+    })
+    const also = others.map((other) =>
+      quoteRejection(
+        other,
+        `${describeObjects(release, [other])} ${findAdmissionCause(other.text).title()}.`,
+      ),
+    )
     return { kind: 'cause', recognizedMessage, state: [], also, conflict }
   }
 
@@ -65,7 +72,7 @@ export function diagnoseTrial(
     conflict,
   } as const
   if (wereObjectsCreated) return { ...fields, reason: createdNote, next: listCommand }
-  if (acceptedPositions.size === total && conflict === null) {
+  if (acceptedCount === total && conflict === null) {
     const reason = `${t`The host cluster accepts all ${total} objects of the trial for ${release}. Nothing was installed.`} ${describeTrialLimits()}`
     return { ...fields, isTrialPassed: true, reason, next: `kubectl get pods --namespace=${namespace}` }
   }
@@ -83,7 +90,7 @@ export function diagnoseTrial(
     ...fields,
     reason:
       conflict ??
-      t`Only ${acceptedPositions.size} of the trial’s ${total} objects are listed as created in a server dry run. kubectl prints rejections on standard error, which a pipe loses without 2>&1.`,
+      t`Only ${acceptedCount} of the trial’s ${total} objects are listed as created in a server dry run. kubectl prints rejections on standard error, which a pipe loses without 2>&1.`,
     next: `${renderCommand} | kubectl create --dry-run=server --filename=- 2>&1`,
   }
 }
@@ -91,47 +98,43 @@ export function diagnoseTrial(
 function findNamespace({ rejections }: TrialAnswer, { release }: DiagnosisInput): string {
   const namespace =
     /namespaces? "(?<name>[a-z\d-]{1,63})"/.exec(rejections[0]?.text ?? '')?.groups?.['name'] ??
+    findDeniedObject(rejections[0]?.text ?? '').namespace ??
     release?.namespace ??
     ''
   return /^[a-z\d][a-z\d-]*$/.test(namespace) ? namespace : 'NAMESPACE'
 }
 
-/** An error without the name of its object usually quotes a container or an image. */
-function guessPart(text: string): TrialName['part'] | null {
-  if (/resource "(?:cluster)?roles"/.test(text)) return 'role'
-  if (/\bsyncer\b/.test(text)) return 'control-plane'
-  return (['coredns', 'etcd'] as const).find((name) => text.includes(name)) ?? null
+function quoteRejection({ text, lineIndex }: TrialEntry, means: string): SeenSymptom {
+  const { pattern, symptomId } = findAdmissionCause(text)
+  const quote = maskSecrets(text).slice(0, maxExcerptLength) + (text.length > maxExcerptLength ? '…' : '')
+  const { index: start = 0, 0: highlight = '' } = pattern.exec(quote) ?? {}
+  return {
+    symptom: symptomId,
+    means,
+    excerpt: { text: quote, start, end: start + highlight.length, line: lineIndex + 1 },
+  }
 }
 
 interface RejectionContext {
   readonly release: string
   readonly namespace: string
-  readonly part: TrialName['part'] | null
+  readonly advice: AdmissionAdvice
   readonly notes: readonly string[]
 }
 
 function describeRejection(
-  { name, text, lineIndex }: TrialRejection,
-  { release, namespace, part, notes }: RejectionContext,
-  input: DiagnosisInput,
-  { findSettingVersions }: DiagnosisReferenceData,
+  rejection: TrialEntry & Rejection,
+  means: string,
+  { release, namespace, notes, advice }: RejectionContext,
 ): DiagnosedMessage {
-  const cause = findTrialCause(text)
-  const isClaim = /persistentvolumeclaims?[ /]/i.test(text)
-  const values = input.valuesAnalysis?.effectiveValues ?? input.values ?? {}
-  const workload =
-    part === 'control-plane' ? findControlPlaneWorkload(input.valuesAnalysis?.manifests ?? []) : null
-  const path =
-    part === null || part === 'role'
-      ? null
-      : (cause.findSetting?.({ text, part, isClaim, values, workload }) ?? null)
-  const steps = [...(cause.advice ? [cause.advice()] : adviseSetting(path)), t`Run the trial again.`]
-  const quote = maskSecrets(text).slice(0, maxExcerptLength)
-  const { index: start = 0, 0: highlight = '' } = cause.pattern.exec(quote) ?? {}
+  const { name, part } = rejection
+  const cause = findAdmissionCause(rejection.text)
+  const lastStep = advice.setting
+    ? t`Run the trial again. If you cannot make a change, ask an administrator to allow your value.`
+    : t`Run the trial again.`
+  const steps = advice.steps.concat(advice.isOnlyTrialRejected ? [] : { text: lastStep })
   return {
-    symptom: cause.symptomId,
-    means: t`In the trial for ${release}, the host cluster rejects ${describeObject(part, isClaim)}.`,
-    excerpt: { text: quote, start, end: start + highlight.length, line: lineIndex + 1 },
+    ...quoteRejection(rejection, means),
     about: {
       name: name && formatTrialName(name),
       namespace: namespace === 'NAMESPACE' ? null : namespace,
@@ -141,15 +144,20 @@ function describeRejection(
     answers: [
       {
         id: `${cause.symptomId}/trial`,
-        title: cause.title(),
+        title: advice.isOnlyTrialRejected ? t`This policy rejects only the trial` : cause.title(),
         isShown: true,
         isAssumed: false,
         condition: null,
-        setting: path && buildSettingAtFault(path, input.values, findSettingVersions),
+        setting: advice.setting,
         rule: null,
         check: { command: cause.checkCommand.replace('NAMESPACE', namespace), expected: null },
         never: [],
-        steps: steps.map((step) => ({ text: step, commands: [], changes: false })),
+        steps: steps.map(({ text, control }) => ({
+          text,
+          commands: [],
+          changes: false,
+          ...(control && { control }),
+        })),
         notes,
         failedNode: null,
       },
@@ -157,15 +165,16 @@ function describeRejection(
   }
 }
 
-function adviseSetting(path: Path | null): readonly string[] {
-  if (!path) return [t`Change what the message names, or ask an administrator to allow it.`]
-  const advice = t`Change ${formatPath(path)} to fit the message, or ask an administrator to allow it.`
-  return path.at(-1) === 'image'
-    ? [advice, t`To pull all images from one registry, set controlPlane.advanced.defaultImageRegistry.`]
-    : [advice]
+function describeObjects(release: string, rejections: readonly Rejection[]): string {
+  // Many policies reject a workload for the same reason as its pod.
+  const hasRejectedPod = ({ part }: Rejection): boolean =>
+    rejections.some((other) => other.part === part && other.kind === 'pod')
+  const shown = rejections.filter((rejection) => rejection.kind !== 'workload' || !hasRejectedPod(rejection))
+  const objects = new Intl.ListFormat(getLanguageId()).format(new Set(shown.map(describeObject)))
+  return t`In the trial for ${release}, the host cluster rejects ${objects}.`
 }
 
-function describeObject(part: RejectionContext['part'], isClaim: boolean): string {
+function describeObject({ part, kind }: Rejection): string {
   if (part === null) return t`an object`
   if (part === 'role') return t`a Role or ClusterRole`
   const owners = {
@@ -175,5 +184,6 @@ function describeObject(part: RejectionContext['part'], isClaim: boolean): strin
     backup: t`the backup job`,
     other: t`a host manifest`,
   }
-  return isClaim ? t`the volume for ${owners[part]}` : t`the pod for ${owners[part]}`
+  if (kind === 'workload') return t`the workload for ${owners[part]}`
+  return kind === 'claim' ? t`the volume for ${owners[part]}` : t`the pod for ${owners[part]}`
 }

@@ -156,14 +156,19 @@ function buildInstallerGuide(fleet: Fleet | null, context: DeliveryContext): Ins
   return {
     ...guide,
     steps: insertBeforeFilesAreRead(guide.steps, [...placeholderSteps, ...separateFileSteps]),
-    trial: fleet ? null : buildTrial(context),
+    buildTrial: !fleet && offersTrial(request) ? () => buildTrial(context) : null,
   }
 }
+
+const offersTrial = ({ config, view }: DeliveryRequest): boolean =>
+  !config.cluster.previous &&
+  !config.release.isUpgrade &&
+  !resolveDeploymentMode(config) &&
+  view.manifests.length > 0
 
 function buildTrial({ request, decision, operations }: DeliveryContext): TrialScripts | null {
   const { config, catalog, shell } = request
   const { cluster, release } = config
-  if (cluster.previous || release.isUpgrade || resolveDeploymentMode(config)) return null
   // The shell keeps the command in its history, so it never contains secrets, whatever the files do.
   const { inValues, redactedConfig } = decision.foundSecrets
   const { manifests, effectiveValues } =

@@ -48,7 +48,7 @@ export interface InstallGuide {
   /** Whether the user can choose between a command that reads the file and one that needs none. */
   readonly canInlineValues: boolean
   /** Only for a single new virtual cluster on a host cluster. */
-  readonly trial?: TrialScripts | null
+  readonly buildTrial?: (() => TrialScripts | null) | null
   /** Why there are no files, if there are none. */
   readonly problem: string | null
 }

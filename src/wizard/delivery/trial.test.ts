@@ -6,6 +6,13 @@ import { delivered } from './deliver.fixture.ts'
 import { read } from '../../core/text/values/tree.ts'
 
 const password = 'Zq7hunter2x'
+const scratch = { name: 'scratch', ephemeral: { volumeClaimTemplate: { spec: {} } } }
+const cronJob = {
+  apiVersion: 'batch/v1',
+  kind: 'CronJob',
+  metadata: { name: 'report' },
+  spec: { jobTemplate: { spec: { template: { spec: { volumes: [scratch] } } } } },
+}
 const config = {
   ...defaultConfig,
   release: { name: 'shop', namespace: 'n'.repeat(63), isUpgrade: false },
@@ -27,26 +34,31 @@ const config = {
         },
       },
     },
+    experimental: { deploy: { host: { manifests: JSON.stringify(cronJob) } } },
     policies: { resourceQuota: { enabled: true } },
   },
 }
-const { trial } = delivered(config, 'flux')
+const trial = delivered(config, 'flux').buildTrial?.()
 assert(trial)
 const command = joinScriptParts(trial.dryRun)
 const objects = loadAll(command.trim().split('\n').slice(1, -1).join('\n')) as JsonObject[]
 const [controlPlane, etcd, claim, coredns] = objects
-const claimName = 'shop-trial-etcd-3of6'
+const claimName = 'shop-trial-etcd-3of10'
 
-test('the trial has a pod for each workload, their claims and the Roles', () =>
+test('the trial has a pod for each workload, their claims, the Roles, and then the workloads', () =>
   expect(
     objects.map((object) => `${read.string(object, ['kind'])} ${read.string(object, ['metadata', 'name'])}`),
   ).toEqual([
-    'Pod shop-trial-control-plane-1of6',
-    'Pod shop-trial-etcd-2of6',
-    'PersistentVolumeClaim shop-trial-etcd-3of6',
-    'Pod shop-trial-coredns-4of6',
-    'ClusterRole shop-trial-role-5of6',
-    'Role shop-trial-role-6of6',
+    'Pod shop-trial-control-plane-1of10',
+    'Pod shop-trial-etcd-2of10',
+    'PersistentVolumeClaim shop-trial-etcd-3of10',
+    'Pod shop-trial-coredns-4of10',
+    'Pod shop-trial-other-5of10',
+    'ClusterRole shop-trial-role-6of10',
+    'Role shop-trial-role-7of10',
+    'Deployment shop-trial-control-plane-8of10',
+    'StatefulSet shop-trial-etcd-9of10',
+    'CronJob shop-trial-other-10of10',
   ]))
 
 test('created by mistake, the objects start, bind and match nothing', () => {
@@ -59,6 +71,36 @@ test('created by mistake, the objects start, bind and match nothing', () => {
     team: 'red',
     'vcluster-wizard/trial': 'shop',
   })
+})
+
+test('created by mistake, the workloads start and bind nothing, and label what they create', () => {
+  const [deployment, statefulSet, job] = objects.slice(-3)
+  for (const workload of [deployment, statefulSet]) {
+    const labels = {
+      'vcluster-wizard/trial': 'shop',
+      'vcluster-wizard/trial-workload': read.string(workload, ['metadata', 'name']),
+    }
+    expect(workload).toHaveProperty('spec.selector', { matchLabels: labels })
+    expect(workload).toMatchObject({
+      spec: {
+        replicas: 1,
+        template: {
+          metadata: { labels: { ...labels, app: 'wizard.trial' } },
+          spec: { schedulingGates: [{}] },
+        },
+      },
+    })
+  }
+  expect(statefulSet).toHaveProperty('spec.volumeClaimTemplates.0.spec.selector')
+  expect(job).toHaveProperty('spec.suspend', true)
+  expect(job).toHaveProperty(
+    'spec.jobTemplate.spec.template.spec.volumes.0.ephemeral.volumeClaimTemplate.spec.selector',
+  )
+})
+
+test('the pods have an owner that needs no rights', () => {
+  expect(controlPlane).toHaveProperty('metadata.ownerReferences.0.kind', 'ReplicaSet')
+  expect(command).not.toContain('blockOwnerDeletion')
 })
 
 test('the pods do not depend on the service account and LimitRange of the release', () => {
@@ -78,5 +120,5 @@ test('PowerShell can create a namespace with a long name', () =>
 
 test('a running virtual cluster has no trial', () => {
   const running = applyPatch(config, { cluster: { previous: { chart: config.chart, values: {} } } })
-  expect(delivered(running, 'helm').trial).toBeNull()
+  expect(delivered(running, 'helm').buildTrial).toBeNull()
 })

@@ -1,4 +1,3 @@
-import { t } from '../../../i18n/index.ts'
 import { buildRestrictedSecurityContexts, nonRootUserId } from '../../chart/facts/restricted-contexts.ts'
 import { auditLogPaths, unreachableAuditLogSize } from '../../chart/generators/audit-policy.ts'
 import type { Edit, Platform } from '../../config.ts'
@@ -6,7 +5,11 @@ import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, isSameJson, read } from '../../text/values/tree.ts'
 import { parseFlagList, readApiServerFlag } from '../topology/api-flags.ts'
 import { valuePaths } from '../topology/paths.ts'
-import { buildCorednsPod, corednsCapability } from '../topology/pods/coredns-pod.ts'
+import {
+  buildCorednsPod,
+  corednsCapability,
+  firstMinorWithCorednsContexts,
+} from '../topology/pods/coredns-pod.ts'
 import {
   type PodSettings,
   type PodValues,
@@ -27,10 +30,8 @@ export interface NonRootInput extends PodValues {
  * but replaces the level of each namespace. Source: loft-sh/vcluster pkg/controllers/podsecurity and
  * pkg/controllers/resources/pods/validate_pod_security.go, v0.20.6 to v0.25.2.
  */
-export const needsLevelForCoredns = ({ chartMinor }: PodValues): boolean => chartMinor < 26
-
-export const describePrivilegedLevel = (): string =>
-  t`Before 0.26, CoreDNS needs podSecurityStandard for its seccomp profile. "privileged" rejects no pod, but replaces the levels that tenants set on their namespaces.`
+export const needsLevelForCoredns = ({ chartMinor }: PodValues): boolean =>
+  chartMinor < firstMinorWithCorednsContexts
 
 const set = (path: Path, value: Json): Edit => ({ op: 'set', path, value })
 

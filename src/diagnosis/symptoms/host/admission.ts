@@ -83,9 +83,11 @@ export const admissionSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'Min, Max or the ratio has the value in the message.',
         steps: [
           {
-            text: 'Change controlPlane.statefulSet.resources to fit the message, or ask an administrator to change the LimitRange. It applies to init containers as well.',
+            text: 'Change controlPlane.statefulSet.resources to fit the message. It applies to init containers as well.',
+            isFallbackAdvice: true,
             editsValuesFile: true,
           },
+          { text: 'If that is not possible, ask an administrator to change the LimitRange.' },
         ],
       },
       {
@@ -126,6 +128,7 @@ export const admissionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Raise controlPlane.coredns.deployment.resources.requests to the minimum in the message.',
+            isFallbackAdvice: true,
             editsValuesFile: true,
           },
         ],
@@ -169,11 +172,12 @@ export const admissionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Set the fields that the message names in the workload. If it needs these rights, ask an administrator for another level.',
+            isFallbackAdvice: true,
           },
         ],
       },
       {
-        title: 'The namespace forbids root, and the control plane runs as root',
+        title: 'The namespace forbids root and privileges, also for vCluster’s own pods',
         appliesToComponents: ['control-plane', 'etcd'],
         supportingPatterns: [/in StatefulSet.*violates PodSecurity "restricted/],
         suspectSettingPaths: ['controlPlane.statefulSet.security'],
@@ -186,10 +190,12 @@ export const admissionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Run the control plane without root: set runAsUser, runAsGroup and runAsNonRoot in controlPlane.statefulSet.security.containerSecurityContext, and fsGroup in podSecurityContext.',
+            isFallbackAdvice: true,
             editsValuesFile: true,
           },
           {
             text: 'Also set seccompProfile.type: RuntimeDefault for the pod, and capabilities.drop: [ALL] and allowPrivilegeEscalation: false for the container. Repeat the settings of the container in controlPlane.distro.k8s.securityContext, and all of them for deployed etcd.',
+            isFallbackAdvice: true,
             editsValuesFile: true,
           },
           { text: 'If that is not possible, ask an administrator for the level "baseline".' },
@@ -197,7 +203,7 @@ export const admissionSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A workload asks for more than the host cluster allows',
-        appliesToComponents: ['workload', 'coredns', componentOutsideVcluster],
+        appliesToComponents: ['workload', componentOutsideVcluster],
         supportingPatterns: [/pod-syncer|SyncError/, syncedPodMentionPattern],
         checkCommand: 'kubectl get events --field-selector=reason=SyncError --namespace=$NS',
         outputIfConfirmed: 'The event names a synced pod.',
@@ -220,6 +226,14 @@ export const admissionSymptoms: readonly Symptom[] = [
             text: 'Remove what the message names from the values, or ask an administrator for the level "privileged".',
           },
         ],
+      },
+      {
+        title: 'The security context of CoreDNS does not meet the level of the namespace',
+        appliesToComponents: ['coredns'],
+        lintRuleId: 'pod-security-restricted',
+        checkCommand: 'kubectl get namespace $NS --show-labels',
+        outputIfConfirmed: 'pod-security.kubernetes.io/enforce has the level of the message.',
+        steps: [{ text: 'Set the fields that the message names for CoreDNS.', isFallbackAdvice: true }],
       },
     ],
   },

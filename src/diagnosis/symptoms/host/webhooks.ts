@@ -1,5 +1,5 @@
 import { componentsInAndOutsideVcluster } from '../shared-conditions.ts'
-import type { Symptom } from '../symptom.ts'
+import type { RepairStep, Symptom } from '../symptom.ts'
 
 // The known messages that appear when a webhook or policy rejects or changes an object.
 
@@ -8,6 +8,11 @@ import type { Symptom } from '../symptom.ts'
  * the quotas of vCluster Platform.
  */
 const policyWebhookDeniesPattern = /admission webhook "(?!quota\.loft\.sh)[^"]+" denied the request/
+
+const readRuleStep: RepairStep = {
+  text: 'Read the text behind "denied the request", which names the rule. Change the setting, or ask an administrator for an exception.',
+  isFallbackAdvice: true,
+}
 
 /**
  * Source: the code of Kubernetes, and the manuals of its providers.
@@ -29,8 +34,10 @@ export const webhookSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'The list contains the webhook in the message, often of Kyverno or Gatekeeper.',
         warningText: 'Do not delete the webhook configuration.',
         steps: [
+          readRuleStep,
           {
-            text: 'Read the text behind "denied the request", which names the rule. Change the setting, or ask an administrator for an exception.',
+            text: 'For a virtual cluster’s own pods and workloads, the trial (render --trial) leads to each setting.',
+            isFallbackAdvice: true,
           },
         ],
       },
@@ -47,6 +54,7 @@ export const webhookSymptoms: readonly Symptom[] = [
         checkCommand: 'kubectl get constraints',
         warningText: 'Do not delete the webhook configuration.',
         steps: [
+          readRuleStep,
           {
             text: 'On AKS Automatic, ask an administrator to exclude the namespace: az aks safeguards update --resource-group GROUP --name CLUSTER --level Enforce --excluded-ns $NS',
           },
@@ -73,6 +81,7 @@ export const webhookSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Read the text behind "denied request", which names the rule. Change the setting, or ask an administrator for an exception.',
+            isFallbackAdvice: true,
           },
         ],
       },

@@ -1,5 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { buildNonRootEdits, describePrivilegedLevel } from '../../../cluster/needs/non-root.ts'
+import { buildNonRootEdits } from '../../../cluster/needs/non-root.ts'
+import { describePrivilegedLevel } from '../../../cluster/topology/pods/coredns-pod.ts'
 import { findPodSecurityFaults, isFixedBySecurityContexts } from '../../../cluster/needs/pod-security.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import {

@@ -2,6 +2,7 @@ import type { JsonObject } from '../../../text/json.ts'
 import { type Workload, findCorednsSyncedToHost } from '../workloads.ts'
 import { read } from '../../../text/values/tree.ts'
 import { valuePaths } from '../paths.ts'
+import { t } from '../../../../i18n/index.ts'
 
 // The chart does not render CoreDNS. These are the fields of its pod that a policy of the host judges.
 // Source: loft-sh/vcluster pkg/coredns@v0.36.1.
@@ -10,6 +11,11 @@ import { valuePaths } from '../paths.ts'
 const nonRootId = 1001
 
 export const corednsCapability = 'NET_BIND_SERVICE'
+
+export const firstMinorWithCorednsContexts = 26
+
+export const describePrivilegedLevel = (): string =>
+  t`Before 0.26, CoreDNS needs podSecurityStandard for its seccomp profile. "privileged" rejects no pod, but replaces the levels that tenants set on their namespaces.`
 
 type ContextKey = 'podSecurityContext' | 'containerSecurityContext'
 

@@ -47,14 +47,19 @@ export function listContainersWithSettings(
   { part, workload }: HostPod,
   values: JsonObject,
 ): readonly { readonly container: JsonObject; readonly contextPath: Path }[] {
-  return listAllContainers(workload).map((container) => {
-    const name = read.string(container, ['name'])
-    const isMain = part === 'etcd' || part === 'coredns' || (part === 'control-plane' && name === 'syncer')
-    const contextPath = isMain
-      ? getContextPaths(part).container
-      : findContainerSetting(values, part, name, 'securityContext')
-    return { container, contextPath }
-  })
+  return listAllContainers(workload).map((container) => ({
+    container,
+    contextPath: findContextSetting(values, part, read.string(container, ['name'])),
+  }))
+}
+
+/** @param name null for the main container */
+export function findContextSetting(values: JsonObject, part: ReleasePart, name: string | null): Path {
+  const isMain =
+    part === 'etcd' || part === 'coredns' || (part === 'control-plane' && (name ?? 'syncer') === 'syncer')
+  return isMain
+    ? getContextPaths(part).container
+    : findContainerSetting(values, part, name, 'securityContext')
 }
 
 /** The parts whose pods have settings. The backup job is a manifest. */
@@ -75,7 +80,7 @@ export interface PodSettings {
 export type PodValues = Omit<ValuesContext, 'release'>
 
 /** Before, vCluster hashes the label keys of all pods that it syncs. */
-const firstMinorWithPlainLabels = 21
+export const firstMinorWithPlainLabels = 21
 
 /** Needs no rendered chart, because the form answers before the templates have loaded. */
 export function listPodSettings({ values, topology, chartMinor }: PodValues): readonly PodSettings[] {

@@ -12,10 +12,27 @@ export interface TrialName {
   readonly total: number
 }
 
+export type TrialObjectKind = 'pod' | 'workload' | 'claim' | 'role'
+
 export const trialLabelKey = 'vcluster-wizard/trial'
 
 export const formatTrialName = ({ release, part, position, total }: TrialName): string =>
   `${release}-trial-${part}-${position}of${total}`
+
+/** The limit of a CronJob, and of a StatefulSet that is to get pods. */
+const maxWorkloadNameLength = 52
+
+export function formatTrialWorkloadName(name: TrialName): string {
+  const room = maxWorkloadNameLength - formatTrialName({ ...name, release: '' }).length
+  return formatTrialName({ ...name, release: name.release.slice(0, room) })
+}
+
+export const isTrialOfRelease = (name: TrialName, release: string): boolean =>
+  name.release === release || formatTrialName(name) === formatTrialWorkloadName({ ...name, release })
+
+/** Workloads come first, because they would replace their deleted pods and claims. */
+export const trialResources =
+  'deployments,statefulsets,daemonsets,replicasets,cronjobs,jobs,pods,persistentvolumeclaims,roles,clusterroles'
 
 const namePattern =
   /(?<![a-z\d-])(?<release>[a-z\d][a-z\d-]{0,62})-trial-(?<part>[a-z-]{4,13})-(?<position>\d{1,4})of(?<total>\d{1,4})\b/

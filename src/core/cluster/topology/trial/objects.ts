@@ -1,25 +1,36 @@
-import { type Json, type JsonObject, isObject } from '../../../text/json.ts'
-import { type Labels, type Workload, listObjectsOfManifests } from '../workloads.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import { type Workload, listObjectsOfManifests } from '../workloads.ts'
 import type { Manifest } from '../../../chart/render/chart.ts'
 import type { Release } from '../../../config.ts'
 import { type RenderedInstallation, resolveSyncedCorednsImage } from '../images/images.ts'
-import { type TrialName, formatTrialName, trialLabelKey } from './names.ts'
+import { type TrialName, type TrialObjectKind, formatTrialName, formatTrialWorkloadName } from './names.ts'
 import { addDefaultResources } from '../resources/pod-resources.ts'
 import { type HostPod, listHostPods } from '../pods/host-pods.ts'
 import { getAtPath, read, setAtPath } from '../../../text/values/tree.ts'
 import { releaseParts } from '../resources/part-settings.ts'
 import { isInReleaseNamespace } from '../resources/quota-usage.ts'
 import { listBackupVolumeClaims } from '../host-manifests.ts'
-import { matchesLabelSelector } from '../scheduling/selector.ts'
+import {
+  buildInertWorkload,
+  buildTrialMetadata,
+  gatePodSpec,
+  getPodTemplatePath,
+  listSelectors,
+  omitKeys,
+  preventBinding,
+} from './inert.ts'
 import { resolveNamespaceLimits } from '../resources/namespace-limits.ts'
 
-// Builds the objects of the trial, for `kubectl create --dry-run=server`. Helm's dry run sends workloads, but
-// most policies judge only their pods. If these objects are created by mistake, they start and bind nothing.
+// Builds the objects of the trial, for `kubectl create --dry-run=server`. Most policies judge pods, which
+// Helm never sends, and some judge workloads.
 
-interface Draft {
+export interface TrialDraft {
   readonly part: TrialName['part']
+  readonly kind: TrialObjectKind
   readonly source: string
   readonly object: JsonObject
+  /** What a pod or workload was made from. */
+  readonly workload?: Workload
 }
 
 /** Returns no objects if the chart is not rendered. */
@@ -27,39 +38,49 @@ export function buildTrialManifests(
   installation: RenderedInstallation,
   release: Pick<Release, 'name' | 'namespace'>,
 ): readonly Manifest[] {
-  const objects = listObjectsOfManifests(installation.manifests)
-  if (objects.length === 0) return []
-  const partOrder: readonly string[] = [...releaseParts, 'role']
-  const drafts = listDrafts(installation, objects)
-    // The trial cannot enter another namespace that only the release creates.
-    .filter(
-      ({ object }) =>
-        isInReleaseNamespace(object, release.namespace) ||
-        !isRendered(objects, 'Namespace', read.string(object, ['metadata', 'namespace'])),
-    )
-    .toSorted((a, b) => partOrder.indexOf(a.part) - partOrder.indexOf(b.part))
-  const selectors = objects.flatMap(listSelectors)
-  const names = drafts.map(({ part }, index) =>
-    formatTrialName({ release: release.name, part, position: index + 1, total: drafts.length }),
-  )
-  return drafts.map(({ source, object }, index) => {
-    const annotations = omitKeys(read.object(object, ['metadata', 'annotations']), ['vClusterConfigHash'])
+  const drafts = listTrialDrafts(installation)
+  const selectors = listObjectsOfManifests(installation.manifests).flatMap(listSelectors)
+  const identity = { release: release.name, selectors }
+  const names = drafts.map(({ part, kind }, index) => {
+    const name = { release: release.name, part, position: index + 1, total: drafts.length }
+    return kind === 'workload' ? formatTrialWorkloadName(name) : formatTrialName(name)
+  })
+  return drafts.map((draft, index) => {
+    const { part, kind, source } = draft
+    const name = names[index] ?? ''
+    let object = nameClaims(draft.object, (offset) => names[index + 1 + offset] ?? '')
+    if (kind === 'workload') object = buildInertWorkload(object, name, identity)
+    if (part === 'coredns')
+      object = setAtPath(
+        object,
+        ['spec', 'containers', '0', 'image'],
+        resolveSyncedCorednsImage(installation),
+      )
     const metadata = {
-      name: names[index] ?? '',
+      name,
       ...(object['kind'] !== 'ClusterRole' && {
         namespace: read.string(object, ['metadata', 'namespace']) || release.namespace,
       }),
-      labels: {
-        ...avoidSelectors(read.object(object, ['metadata', 'labels']), selectors),
-        [trialLabelKey]: release.name,
-      },
-      ...(Object.keys(annotations).length > 0 && { annotations }),
+      ...buildTrialMetadata(object, identity),
+      ...buildOwnerReferences(draft, name),
     }
-    return {
-      source,
-      object: { ...nameClaims(object, (offset) => names[index + 1 + offset] ?? ''), metadata },
-    }
+    return { source, object: { ...object, metadata } }
   })
+}
+
+const ownerKinds: Readonly<Record<string, string>> = { Deployment: 'ReplicaSet', CronJob: 'Job' }
+const ownerApiVersions: Readonly<Record<string, string>> = { Service: 'v1', Job: 'batch/v1' }
+
+/**
+ * No object has this UID, so Kubernetes deletes a pod that is created by mistake. `blockOwnerDeletion` would
+ * need rights on the owner. A synced pod belongs to the Service of the control plane.
+ */
+function buildOwnerReferences({ part, kind: draftKind, workload }: TrialDraft, name: string): JsonObject {
+  if (draftKind !== 'pod' || !workload || workload.kind === 'Pod') return {}
+  const kind = part === 'coredns' ? 'Service' : (ownerKinds[workload.kind] ?? workload.kind)
+  const apiVersion = ownerApiVersions[kind] ?? 'apps/v1'
+  const uid = '00000000-0000-4000-8000-000000000000'
+  return { ownerReferences: [{ apiVersion, kind, name, uid, controller: true }] }
 }
 
 /** The first volumes of a pod are those of its claim templates, whose claims follow it in the same order. */
@@ -74,11 +95,16 @@ function nameClaims(object: JsonObject, getClaimName: (offset: number) => string
   return setAtPath(object, ['spec', 'volumes'], volumes)
 }
 
-function listDrafts(installation: RenderedInstallation, objects: readonly JsonObject[]): readonly Draft[] {
-  const { manifests, values } = installation
+/** Lists the objects in the order in which they are sent. */
+export function listTrialDrafts({
+  manifests,
+  values,
+}: Pick<RenderedInstallation, 'manifests' | 'values'>): readonly TrialDraft[] {
+  const objects = listObjectsOfManifests(manifests)
+  if (objects.length === 0) return []
   // The release's own LimitRange does not exist yet, but the real pods will get its defaults.
   const { limitRanges, namespace } = resolveNamespaceLimits(objects, null)
-  const draftWorkload = ({ workload, part }: HostPod, source: string): readonly Draft[] => {
+  const draftWorkload = ({ workload, part }: HostPod, source: string): readonly TrialDraft[] => {
     const ranges = isInReleaseNamespace(workload.object, namespace) ? limitRanges : []
     const ownNamespace = read.string(workload.object, ['metadata', 'namespace'])
     // A StatefulSet uses the last of several templates with the same name.
@@ -86,47 +112,61 @@ function listDrafts(installation: RenderedInstallation, objects: readonly JsonOb
       workload.claimTemplates.map((claim) => [getAtPath(claim, ['metadata', 'name']), claim]),
     )
     const claimTemplates = [...templatesByName.values()]
-    const containers = workload.containers.map((container) =>
-      part === 'coredns' ? { ...container, image: resolveSyncedCorednsImage(installation) } : container,
-    )
-    return [
-      buildPod(addDefaultResources({ ...workload, containers, claimTemplates }, ranges), objects),
-      ...claimTemplates.map(buildClaim),
-    ].map((object) => ({
+    const draft = (kind: TrialObjectKind, object: JsonObject): TrialDraft => ({
       part,
+      kind,
       source,
+      workload,
       object: setAtPath(object, ['metadata', 'namespace'], ownNamespace),
-    }))
+    })
+    const hasWorkloadOnHost = part !== 'coredns' && workload.kind !== 'Pod'
+    return [
+      draft('pod', buildPod(addDefaultResources({ ...workload, claimTemplates }, ranges), objects)),
+      ...claimTemplates.map((claim) => draft('claim', buildClaim(claim))),
+      ...(hasWorkloadOnHost ? [draft('workload', workload.object)] : []),
+    ]
   }
   const pods = listHostPods(objects, values).filter(({ isEstimated }) => !isEstimated)
   const podsByObject = new Map(pods.map((pod) => [pod.workload.object, pod]))
-  const renderedDrafts = manifests.flatMap(({ source, object }): readonly Draft[] => {
+  const renderedDrafts = manifests.flatMap(({ source, object }): readonly TrialDraft[] => {
     if (!object) return []
     const kind = read.string(object, ['kind'])
     const pod = podsByObject.get(object)
     if (pod) return draftWorkload(pod, source)
-    if (kind === 'PersistentVolumeClaim') return [{ part: 'other', source, object: buildClaim(object) }]
+    if (kind === 'PersistentVolumeClaim')
+      return [{ part: 'other', kind: 'claim', source, object: buildClaim(object) }]
     const isRole = /^(Cluster)?Role$/.test(kind) && read.string(object, ['apiVersion']).startsWith('rbac.')
-    return isRole ? [{ part: 'role', source, object }] : []
+    return isRole ? [{ part: 'role', kind: 'role', source, object }] : []
   })
   const coredns = pods.find(({ part }) => part === 'coredns')
-  return [
+  const drafts = [
     ...renderedDrafts,
     ...(coredns ? draftWorkload(coredns, 'coredns') : []),
-    ...listBackupVolumeClaims(values, '').map((claim): Draft => ({
+    ...listBackupVolumeClaims(values, '').map((claim): TrialDraft => ({
       part: 'backup',
+      kind: 'claim',
       source: 'backup',
       object: buildClaim(claim),
     })),
   ]
+  // The trial cannot enter another namespace that only the release creates.
+  const canBeSent = ({ object }: TrialDraft): boolean =>
+    isInReleaseNamespace(object, namespace) ||
+    !isRendered(objects, 'Namespace', read.string(object, ['metadata', 'namespace']))
+  return drafts.filter(canBeSent).toSorted((a, b) => rankDraft(a) - rankDraft(b))
 }
+
+const partOrder = [...releaseParts, 'role']
+
+/** Workloads come last, so that all other objects have the same position as in the trials of 1.9.0. */
+const rankDraft = ({ part, kind }: TrialDraft): number =>
+  partOrder.indexOf(part) + (kind === 'workload' ? partOrder.length : 0)
 
 function buildPod(workload: Workload, objects: readonly JsonObject[]): JsonObject {
   const { kind, object, podSpec, containers, initContainers, claimTemplates, podLabels } = workload
-  const templateHolder = kind === 'CronJob' ? read.object(object, ['spec', 'jobTemplate']) : object
-  const template = kind === 'Pod' ? object : read.object(templateHolder, ['spec', 'template'])
-  // The API server would reject a reference to what is not installed yet, and a gate beside `nodeName`.
-  const omittedKeys = ['serviceAccountName', 'serviceAccount', 'nodeName']
+  const template = kind === 'Pod' ? object : read.object(object, getPodTemplatePath(kind))
+  // The API server would reject a reference to what is not installed yet.
+  const omittedKeys = ['serviceAccountName', 'serviceAccount']
   if (isRendered(objects, 'PriorityClass', read.string(podSpec, ['priorityClassName'])))
     omittedKeys.push('priorityClassName')
   if (isRendered(objects, 'RuntimeClass', read.string(podSpec, ['runtimeClassName'])))
@@ -142,64 +182,17 @@ function buildPod(workload: Workload, objects: readonly JsonObject[]): JsonObjec
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { labels: podLabels, annotations: read.object(template, ['metadata', 'annotations']) },
-    spec: {
-      ...omitKeys(podSpec, omittedKeys),
-      volumes,
-      initContainers,
-      containers,
-      schedulingGates: [{ name: trialLabelKey }],
-    },
+    spec: gatePodSpec({ ...omitKeys(podSpec, omittedKeys), volumes, initContainers, containers }),
   }
 }
 
-function buildClaim(claim: JsonObject): JsonObject {
-  // No volume has this label, and provisioners create none for a claim with a selector.
-  const selector = { matchLabels: { [trialLabelKey]: 'never' } }
-  const spec = {
-    ...omitKeys(read.object(claim, ['spec']), ['volumeName', 'dataSource', 'dataSourceRef']),
-    selector,
-  }
-  return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: read.object(claim, ['metadata']), spec }
-}
+const buildClaim = (claim: JsonObject): JsonObject => ({
+  apiVersion: 'v1',
+  kind: 'PersistentVolumeClaim',
+  ...preventBinding(claim),
+})
 
 const isRendered = (objects: readonly JsonObject[], kind: string, name: string): boolean =>
   objects.some(
     (object) => object['kind'] === kind && read.scalarAsString(object, ['metadata', 'name']) === name,
   )
-
-const omitKeys = (object: JsonObject, keys: readonly string[]): JsonObject =>
-  Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key)))
-
-function listSelectors(value: Json): readonly JsonObject[] {
-  if (Array.isArray(value)) return value.flatMap(listSelectors)
-  if (!isObject(value)) return []
-  if ('matchLabels' in value || 'matchExpressions' in value) return [value]
-  if (value['kind'] === 'Service') return [{ matchLabels: read.object(value, ['spec', 'selector']) }]
-  return Object.values(value).flatMap(listSelectors)
-}
-
-/** The vCluster CLI and our own commands select by these labels. */
-const identityLabelKeys = new Set(['app', 'release', 'k8s-app'])
-
-/** Keeps as many labels as possible, because a policy may require them. */
-function avoidSelectors(originalLabels: JsonObject, selectors: readonly JsonObject[]): Labels {
-  let entries = Object.keys(originalLabels)
-    // Such a label would add the rules of a ClusterRole to other roles.
-    .filter((key) => !key.includes('aggregate-to'))
-    .map(
-      (key) =>
-        [
-          key,
-          identityLabelKeys.has(key) ? 'wizard.trial' : read.scalarAsString(originalLabels, [key]),
-        ] as const,
-    )
-  for (const selector of selectors) {
-    if (!matchesLabelSelector(selector, Object.fromEntries(entries))) continue
-    const selectedKeys = new Set([
-      ...Object.keys(read.object(selector, ['matchLabels'])),
-      ...read.objectList(selector, ['matchExpressions']).map(({ key }) => key),
-    ])
-    entries = entries.filter(([key]) => !selectedKeys.has(key))
-  }
-  return Object.fromEntries(entries)
-}
