@@ -37,6 +37,18 @@ describe('in a small repository', () => {
     const names = affectedTests([changed], sources).map((path) => path.replaceAll(/.*\/|\..*/g, ''))
     expect(names.join(' ')).toBe(expected)
   })
+
+  test.each([
+    { line: "export { zone } from './dns/zone.ts'", runsImporters: false },
+    { line: "export { zone as other } from './dns/zone.ts'", runsImporters: true },
+    { line: 'export const other = 1', runsImporters: true },
+  ])(
+    'a changed index with $line runs the tests of its importers: $runsImporters',
+    ({ line, runsImporters }) => {
+      const tests = affectedTests(['src/rules/index.ts'], new Map(sources).set('src/rules/index.ts', line))
+      expect(tests.includes('src/plan/by-product.test.ts')).toBe(runsImporters)
+    },
+  )
 })
 
 describe('in this repository', () => {
@@ -49,6 +61,10 @@ describe('in this repository', () => {
     { changed: 'docs/examples/new.yaml', guard: 'cli/manual-examples.contract' },
   ])('a change of $changed runs the distant test $guard', ({ changed, guard }) => {
     expect(affectedTests([changed], sources)).toContain(`src/${guard}.test.ts`)
+  })
+
+  test('a new export of the core runs fewer than 60 test files', () => {
+    expect(affectedTests(['src/core/index.ts'], sources).length).toBeLessThan(60)
   })
 
   test('a change of the file that writes the alerts asks for promtool', () => {

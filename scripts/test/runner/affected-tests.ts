@@ -55,6 +55,14 @@ const isTestCode = (path: string): boolean => /\.(?:test|fixture|arbitrary|setup
 const exportedNamePattern = /(?<=^export (?:async )?(?:function\*?|const|class) )\w+/gm
 
 /**
+ * An index that only passes names on cannot change what they mean. The file behind a name selects its
+ * importers, and the compiler reports a name that is gone.
+ */
+const isPlainIndex = (path: string, text = ''): boolean =>
+  path.endsWith('/index.ts') &&
+  !/\S/.test(text.replaceAll(/^\/\/.*|^export (?:type \*|(?:type )?\{(?![^}]* as )[^}]*\}) from .*/gm, ''))
+
+/**
  * The files that import a changed file, and the tests that do so through fixtures. Longer ways through the
  * product do not count: by way of `derive`, a third of all tests import every rule.
  */
@@ -66,10 +74,11 @@ function findImporters(changed: readonly string[], sources: Sources): ReadonlySe
   )
   // An exported name exists only once, so it identifies a file behind an index.
   const changedNames = new Set(changed.flatMap((path) => sources.get(path)?.match(exportedNamePattern) ?? []))
+  const changedModules = changed.filter((path) => !isPlainIndex(path, sources.get(path)))
   const importers = new Set<string>()
   for (const { path, file, names } of imports) {
     const isThroughIndex = file.endsWith('/index.ts') && names.some((name) => changedNames.has(name))
-    if (isThroughIndex || changed.includes(file)) importers.add(path)
+    if (isThroughIndex || changedModules.includes(file)) importers.add(path)
   }
   for (const importer of importers)
     if (isTestCode(importer)) for (const { path, file } of imports) if (file === importer) importers.add(path)
