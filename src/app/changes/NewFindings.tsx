@@ -68,14 +68,16 @@ interface FindingComparison {
 }
 
 /**
- * Checks whether the change adds a finding. For that, its rule must report more findings than before, and the
- * finding must differ from all old ones. A difference alone is not enough, because an old finding gets new
- * paths if the chart renames its setting.
+ * Checks whether the change adds a finding. Without a subject, its rule must report more findings than
+ * before, and the finding must differ from all old ones. A difference alone is not enough, because an old
+ * finding gets new paths if the chart renames its setting.
  */
 function isAddedFinding(finding: Finding, { findingsBefore, findingsAfter }: FindingComparison): boolean {
   const hasSameRuleAndSeverity = ({ rule, severity }: Finding): boolean =>
     rule === finding.rule && severity === finding.severity
   const similarBefore = findingsBefore.filter(hasSameRuleAndSeverity)
+  const oldSubjects = new Set(similarBefore.flatMap(({ subject }) => subject))
+  if (finding.subject) return [finding.subject].flat().some((subject) => !oldSubjects.has(subject))
   const similarAfter = findingsAfter.filter(hasSameRuleAndSeverity)
   if (similarAfter.length <= similarBefore.length) return false
   return !similarBefore.some((oldFinding) => buildFindingKey(oldFinding) === buildFindingKey(finding))

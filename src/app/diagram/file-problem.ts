@@ -136,14 +136,13 @@ const clauseEndPattern = /[:.] |\.$/
 /**
  * Returns the first clause of a finding's message, or its title if that clause is too long or a single word.
  */
-function shortenMessage({ rule, message, title, paths }: Finding): string {
+function shortenMessage({ rule, message, title, paths, traits }: Finding): string {
   if (rule === 'value-key-unknown') {
     const unknownKey = paths[0]?.at(-1) ?? ''
     return messages.unknownSetting(unknownKey)
   }
-  // The messages of these rules start with the field and the object, which the line number already
-  // identifies.
-  const mainText = rule.startsWith('kubernetes-') ? message.replace(textUpToColonPattern, '') : message
+  // The line number already identifies the field.
+  const mainText = traits?.startsWithField ? message.replace(textUpToColonPattern, '') : message
   const [firstClause = ''] = mainText.split(clauseEndPattern)
   const hasSeveralWords = firstClause.includes(' ')
   return hasSeveralWords && firstClause.length <= maxShortMessageLength ? firstClause : title

@@ -7,7 +7,7 @@ import { locateFindingsInText } from '../base/routing/place-finding.ts'
 import { getWizardState, useStableValue, useWizard } from '../base/state/store.ts'
 import { dispatch } from '../base/state/dispatch.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
-import { isSchemaFinding, omitProblemsCoveredByFindings } from './merge-problems.ts'
+import { omitProblemsCoveredByFindings } from './merge-problems.ts'
 import { type TextCheckResult, useLatestTextCheck } from './text-problems.ts'
 import { createValuesLanguageService } from './values-language-service.ts'
 
@@ -73,7 +73,7 @@ function useFindingMarkers(currentText: string, textCheck: TextCheckResult | nul
   const markers = useMemo(() => {
     if (unparsableText !== null) return hasWorkerAnswered ? [] : buildSyntaxErrorMarkers(unparsableText)
     const findingsToMark = hasWorkerAnswered
-      ? findings.filter((finding) => !isSchemaFinding(finding))
+      ? findings.filter(({ traits }) => !traits?.isSchemaViolation)
       : findings
     return buildFindingMarkers(text, findingsToMark)
   }, [text, findings, unparsableText, hasWorkerAnswered])

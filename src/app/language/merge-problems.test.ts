@@ -57,7 +57,7 @@ test.each<[string, TextProblem, Finding, boolean]>([
   [
     'the schema, which says no more',
     problemAt('unknown-key', 'a.b'),
-    findingAt('value-key-unknown', 'a.b'),
+    { ...findingAt('value-key-unknown', 'a.b'), traits: { isSchemaViolation: true } },
     true,
   ],
   ['advice', problemAt('schema', 'a.b'), findingAt('store-default', 'a.b', 'info'), true],

@@ -9,27 +9,13 @@ type FixCandidate =
   | { readonly kind: 'text'; readonly title: string; readonly fix: TextFix }
   | { readonly kind: 'finding'; readonly title: string; readonly fix: Fix }
 
-const schemaRuleIds: ReadonlySet<string> = new Set([
-  'value-key-unknown',
-  'value-refused',
-  'kubernetes-rejects',
-])
-
-/**
- * Checks whether a finding reports a violation of the chart's or Kubernetes' schema. A text problem reports
- * the same violation at its exact position.
- */
-export function isSchemaFinding({ rule }: Finding): boolean {
-  return schemaRuleIds.has(rule)
-}
-
 /** Omits each problem about a value that an error or warning of the rules explains better. */
 export function omitProblemsCoveredByFindings(
   problems: readonly TextProblem[],
   findings: readonly Finding[],
 ): readonly TextProblem[] {
   const coveringFindings = findings.filter(
-    (finding) => finding.severity !== 'info' && !isSchemaFinding(finding),
+    (finding) => finding.severity !== 'info' && !finding.traits?.isSchemaViolation,
   )
   const coveredPathKeys = new Set(coveringFindings.flatMap(({ paths }) => paths.map(toPathKey)))
   const reportedPaths = findings.flatMap(({ paths }) => paths)

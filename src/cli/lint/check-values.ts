@@ -289,20 +289,8 @@ function convertRemarkToFinding(remark: FileRemark & { readonly column?: number 
   }
 }
 
-/**
- * The rules whose errors become warnings if the values were converted from the format before 0.20. Such an
- * error concerns only the converted values on the new chart, and not the file as the user wrote it for the
- * old chart.
- */
-const newChartRuleIds = new Set([
-  'value-key-unknown',
-  'sync-namespaces',
-  'volume-snapshot-pair',
-  'etcd-image-too-old',
-])
-
 function downgradeAfterConversion(finding: Finding): Finding {
-  const isErrorOfNewChart = isBuiltInError(finding) && newChartRuleIds.has(finding.rule)
+  const isErrorOfNewChart = isBuiltInError(finding) && finding.traits?.judgesConvertedValues
   if (!isErrorOfNewChart) return finding
   return {
     ...finding,

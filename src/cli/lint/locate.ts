@@ -31,18 +31,6 @@ interface SpanInFile {
   readonly file?: string | undefined
 }
 
-/**
- * The notes of these rules say that the file is not installed with Helm. The web page shows that in its
- * installation steps, but `lint` has no other place for it, so it always prints them.
- */
-const notInstalledWithHelmRuleIds: ReadonlySet<string> = new Set(['docker-driver', 'standalone-install'])
-
-/** The page hides these notes, because its starting points have them. */
-const printedIfWrittenRuleIds: ReadonlySet<string> = new Set([
-  'init-container-slow-start',
-  'persistence-off-sqlite',
-])
-
 /** A message names at most this many virtual clusters, and counts the rest. */
 const maxNamedClusters = 5
 
@@ -96,13 +84,10 @@ export function isPrintedByDefault(
   hostChecks: readonly HostCheck[],
   locateValue: ValueLocator,
 ): boolean {
-  const { severity, filePosition, paths, missingFact } = finding
-  if (severity !== 'info' || notInstalledWithHelmRuleIds.has(finding.rule) || isAboutNewerChart(finding))
-    return true
-  // Without this note, the limits in the user's host facts would seem to have passed.
-  if (finding.rule === 'namespace-limits-not-checked') return true
+  const { severity, filePosition, paths, missingFact, traits } = finding
+  if (severity !== 'info' || traits?.isPrinted === 'always' || isAboutNewerChart(finding)) return true
   const isAboutUnknownHostFact = missingFact !== undefined
-  const isOnlyFact = isPurelyInformational(finding, hostChecks) && !printedIfWrittenRuleIds.has(finding.rule)
+  const isOnlyFact = isPurelyInformational(finding, hostChecks) && traits?.isPrinted !== 'if-written'
   if (isAboutUnknownHostFact || isOnlyFact) return false
   return filePosition !== undefined || paths.some((path) => isWrittenInFile(path, locateValue))
 }

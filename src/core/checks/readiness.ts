@@ -2,7 +2,6 @@ import { t } from '../../i18n/index.ts'
 import { resolveDeploymentMode } from '../cluster/assumptions/assume.ts'
 import type { Config } from '../config.ts'
 import type { DerivedView } from '../derive-values.ts'
-import type { RuleId } from './engine/rule-ids.ts'
 import type { Finding } from './engine/rule.ts'
 import { isBeyondOurEngine } from '../text/go/helm-error.ts'
 import { isCheckConfirmed } from '../cluster/assumptions/confirm.ts'
@@ -40,29 +39,6 @@ export interface Readiness {
 /** A state with its tone and texts. `shortTitle` defaults to the title, and `detail` to null. */
 type ReadinessSummary = Pick<Readiness, 'state' | 'tone' | 'title'> &
   Partial<Pick<Readiness, 'shortTitle' | 'detail'>>
-
-/**
- * These rules state a fact about a valid configuration, not a fault. The page shows these facts at their
- * field or in the runbook.
- */
-const informationalRuleIds: ReadonlySet<string> = new Set<RuleId>([
-  'db-connections',
-  'db-password-in-logs',
-  'docker-driver',
-  'embedded-helm-bootstrap',
-  'ha-even-is-fine',
-  'ha-host-outage',
-  'init-container-slow-start',
-  'kind-explained',
-  'persistence-off-sqlite',
-  'resources-profile',
-  'resources-qos-note',
-  'retention-retain-leftover',
-  'spread-zonal-volumes',
-  'standalone-install',
-  'store-default-sqlite',
-  'version-support-ends',
-])
 
 /**
  * Returns the most serious state that applies to a configuration.
@@ -112,11 +88,11 @@ export function listActionableFindings({
  * `lint` lists it by default.
  */
 export function isPurelyInformational(
-  { rule, severity }: Finding,
+  { rule, severity, traits }: Finding,
   manualHostChecks: DerivedView['manualHostChecks'],
 ): boolean {
   if (severity !== 'info') return false
-  return informationalRuleIds.has(rule) || manualHostChecks.some((hostCheck) => hostCheck.ruleId === rule)
+  return traits?.isOnlyFact ?? manualHostChecks.some((hostCheck) => hostCheck.ruleId === rule)
 }
 
 function summariseRejection(

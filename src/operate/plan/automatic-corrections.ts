@@ -19,12 +19,6 @@ export interface CorrectionWithReason extends ValueCorrection {
   readonly reason: string
 }
 
-/**
- * These rules report bugs of a vCluster version. Their fixes only keep what worked before, so they are
- * applied even for a warning.
- */
-const versionBugRuleIds: ReadonlySet<string> = new Set(['version-defect', 'netpol-api-blocked'])
-
 const maxCorrections = 20
 
 /** Lists the corrections for the findings that `release` has and the running release does not. */
@@ -89,8 +83,8 @@ function copySettingFromNewValues(
  * Returns the fix of an error or a version bug as a correction; null unless the fix consists only of edits to
  * the values.
  */
-function convertFixToCorrection({ rule, severity, fix }: Finding): ValueCorrection | null {
-  const mustBeFixed = severity === 'error' || versionBugRuleIds.has(rule)
+function convertFixToCorrection({ traits, severity, fix }: Finding): ValueCorrection | null {
+  const mustBeFixed = severity === 'error' || traits?.isVersionBug
   if (!fix || !mustBeFixed) return null
   const { edits = [], ...otherChanges } = fix.patch
   const editsOnlyValues = edits.length > 0 && Object.keys(otherChanges).length === 0

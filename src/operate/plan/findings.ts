@@ -23,13 +23,6 @@ export type FindingsInput = Pick<
 
 // Part 1: linting a release, and comparing findings.
 
-/** These rules would count the running pods twice. The effects compare the change with the host's limits. */
-const newInstallationRuleIds = new Set([
-  'namespace-limitrange-rejects',
-  'namespace-quota-exceeded',
-  'namespace-quota-needs-limits',
-])
-
 const findingsCache = new WeakMap<FindingsInput, Map<string, readonly Finding[]>>()
 
 /** Returns the errors and warnings that `lint` has for a release. Each release of a plan is linted once. */
@@ -49,7 +42,7 @@ function lintRelease(input: FindingsInput, release: RenderedRelease): readonly F
     lintOptions,
   )
   const errorsAndWarnings = findings.filter(
-    ({ severity, rule }) => severity !== 'info' && !newInstallationRuleIds.has(rule),
+    ({ severity, traits }) => severity !== 'info' && !traits?.assumesNewInstallation,
   )
   findingsByRelease.set(cacheKey, errorsAndWarnings)
   findingsCache.set(input, findingsByRelease)
@@ -75,46 +68,28 @@ function buildNewInstallationConfig(
   }
 }
 
-/** Matches the IDs of the rules about unknown flags and about feature gates. */
-const flagRulePattern = /^(?:flag-unknown|feature-gate)/
-
-/** The rule that reports the known bugs of a chart version. */
-const knownBugRuleId = 'version-defect'
-
 /**
- * Returns a key that "similar" findings share. For most rules, findings are similar if they have the same
- * rule and severity. The paths do not count, because a setting can move between chart versions, and that
- * alone needs no step in the plan.
- *
- * Errors about two different flags are not similar, and neither are findings about two different known bugs.
- * The first sentence of the message tells such findings apart.
+ * Lists the keys that "similar" findings share, one for each subject. The paths do not count, because a
+ * setting can move between chart versions, and that alone needs no step in the plan.
  */
-function getSimilarityKey({ rule, severity, message }: Finding): string {
-  const isFlagError = severity === 'error' && flagRulePattern.test(rule)
-  const firstSentence = isFlagError || rule === knownBugRuleId ? message.split('. ')[0] : ''
-  return [rule, severity, firstSentence].join(' ')
+function listSimilarityKeys({ rule, severity, subject }: Finding): readonly string[] {
+  return [subject].flat().map((name) => [rule, severity, name].join(' '))
+}
+
+function omitKnownFindings<T extends Finding>(
+  findings: readonly T[],
+  knownFindings: readonly Finding[],
+  listKeys = listSimilarityKeys,
+): readonly T[] {
+  const knownKeys = new Set(knownFindings.flatMap(listKeys))
+  return findings.filter((finding) => listKeys(finding).some((key) => !knownKeys.has(key)))
 }
 
 // Part 2: the findings that decide which steps the plan needs.
 
-/** The findings of these rules need no step. */
-const ignoredRuleIds: ReadonlySet<string> = new Set([
-  // An intermediate version runs only briefly, and the report says how long the new version is supported.
-  'version-eol',
-  'version-support-ends',
-  // The plan itself converts k3s to k8s.
-  'distro-k3s',
-])
-
 function lintWithoutIgnoredRules(input: FindingsInput, release: RenderedRelease): readonly Finding[] {
-  return lintRelease(input, release).filter(({ rule }) => !ignoredRuleIds.has(rule))
+  return lintRelease(input, release).filter(({ traits }) => traits?.needsNoPlanStep !== 'ever')
 }
-
-/**
- * An intermediate version runs only briefly, so it does not matter whether that version renews its
- * certificates.
- */
-const ruleIdIgnoredInIntermediateVersions = 'certificates-not-renewed'
 
 /**
  * Lists the findings of `release` that may need a step. A finding is left out if its rule is ignored, or if
@@ -126,13 +101,10 @@ export function findFindingsOnlyInRelease(
   ...otherReleases: readonly RenderedRelease[]
 ): readonly Finding[] {
   const otherFindings = otherReleases.flatMap((otherRelease) => lintWithoutIgnoredRules(input, otherRelease))
-  const otherKeys = new Set(otherFindings.map(getSimilarityKey))
-  const findings = lintWithoutIgnoredRules(input, release).filter(
-    (finding) => !otherKeys.has(getSimilarityKey(finding)),
-  )
+  const findings = omitKnownFindings(lintWithoutIgnoredRules(input, release), otherFindings)
   const isIntermediateVersion = release.catalog.minor !== input.newRelease.catalog.minor
   if (!isIntermediateVersion) return findings
-  return findings.filter(({ rule }) => rule !== ruleIdIgnoredInIntermediateVersions)
+  return findings.filter(({ traits }) => traits?.needsNoPlanStep !== 'on-the-way')
 }
 
 /** Lists the errors of `release`. An error is left out if the running release has a similar error. */
@@ -147,10 +119,7 @@ export function findErrorsNotInRunningRelease(
 
 /** Checks whether a release has a finding that is similar to the given one. */
 export function hasSimilarFinding(input: PlanInput, release: RenderedRelease, finding: Finding): boolean {
-  const key = getSimilarityKey(finding)
-  return lintWithoutIgnoredRules(input, release).some(
-    (otherFinding) => getSimilarityKey(otherFinding) === key,
-  )
+  return omitKnownFindings([finding], lintWithoutIgnoredRules(input, release)).length === 0
 }
 
 // Part 3: the findings for the report.
@@ -170,14 +139,11 @@ export interface PlanReportFindings {
   readonly warnings: readonly PlanReportWarning[]
 }
 
-/**
- * Returns a key that findings share if they are similar and also concern the same settings. The report needs
- * this stricter key: if the change repeats an old mistake at a second setting, the user should hear of it.
- */
-function getSimilarityKeyWithPaths(finding: Finding): string {
-  // All gaps in a role have one path, and an old, harmless gap must not hide one that stops the sync.
-  const gap = finding.rule.startsWith('permissions-') ? finding.message : ''
-  return JSON.stringify([getSimilarityKey(finding), finding.paths, gap])
+/** The report is stricter: if a change repeats an old mistake at a second setting, it says so. */
+function listKeysWithPaths(finding: Finding): readonly string[] {
+  // A subject stays the same when it moves within its list.
+  const paths = finding.paths.map((path) => path.filter((key) => !finding.subject || !/^\d+$/.test(key)))
+  return listSimilarityKeys(finding).map((key) => JSON.stringify([key, paths]))
 }
 
 /**
@@ -191,18 +157,18 @@ export function collectAddedFindings(
 ): PlanReportFindings {
   const findings = [newRelease, ...intermediateReleases].flatMap((release) =>
     lintRelease(input, release)
-      .filter(({ rule }) => release === newRelease || rule === knownBugRuleId)
+      .filter(({ traits }) => release === newRelease || traits?.isReportedOnTheWay)
       .map((finding) => ({ ...finding, chart: release.catalog.chartVersion })),
   )
   // Without findings, there is no need to lint the running release, which takes time.
   if (findings.length === 0) return { errors: [], warnings: [] }
 
-  const runningKeys = new Set(lintRelease(input, input.runningRelease).map(getSimilarityKeyWithPaths))
-  const addedFindings = findings.filter((finding) => !runningKeys.has(getSimilarityKeyWithPaths(finding)))
+  const runningFindings = lintRelease(input, input.runningRelease)
+  const addedFindings = omitKnownFindings(findings, runningFindings, listKeysWithPaths)
   const errors = addedFindings.filter(({ severity }) => severity === 'error')
   const allWarnings = addedFindings.filter(({ severity }) => severity === 'warning')
   // Several releases may have the same warning. The report shows it once.
-  const repeatedIndexes = findDuplicateIndexes(allWarnings, getSimilarityKeyWithPaths)
+  const repeatedIndexes = findDuplicateIndexes(allWarnings, (warning) => listKeysWithPaths(warning).join())
   const warnings = allWarnings
     .filter((_, index) => !repeatedIndexes.has(index))
     .map(({ rule, chart, paths, message }) => ({ rule, chart, path: paths[0] ?? null, message }))

@@ -56,7 +56,7 @@ export interface Defect extends AffectedVersions {
   readonly warning?: DefectWarning
 }
 
-type DefectWithWarning = Defect & { readonly warning: DefectWarning }
+type DefectWithWarning = Defect & { readonly id: string; readonly warning: DefectWarning }
 
 /** Matches RBAC rules, written as JSON, that name the group `node.k8s.io` or have `"apiGroups":["*"]`. */
 const nodeApiGroupPattern = /"node\.k8s\.io"|"apiGroups":\["\*"/
@@ -202,9 +202,9 @@ export function findTriggeredDefects(
 ): readonly DefectWithWarning[] {
   const readSetting: ReadSetting = (path) => getAtPath(values, splitDottedPath(path))
   const triggeredDefects: DefectWithWarning[] = []
-  for (const { warning, ...defect } of Object.values<Defect>(defects)) {
+  for (const [id, { warning, ...defect }] of Object.entries<Defect>(defects)) {
     if (!warning || !isInVersionRange(defect, version)) continue
-    if (warning.isTriggered(readSetting, context)) triggeredDefects.push({ ...defect, warning })
+    if (warning.isTriggered(readSetting, context)) triggeredDefects.push({ ...defect, id, warning })
   }
   return triggeredDefects
 }

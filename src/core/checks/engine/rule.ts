@@ -39,6 +39,7 @@ export interface Rule {
   readonly stops?: NonNullable<RawFinding['stops']>
   /** The team that added the rule; missing for built-in rules. */
   readonly teamName?: string
+  readonly traits?: RuleTraits
   /** Returns the violations of the rule, or an empty list. */
   check(context: RuleContext): readonly RawFinding[]
   /**
@@ -103,6 +104,30 @@ export interface Rule {
   readonly offersOnlyCleanFixes?: true
 }
 
+/** What code outside the engine must know about a rule. Findings carry a copy, because rules load late. */
+interface RuleTraits {
+  /** Its notes state a fact about valid values, which the page shows at the field or in the runbook. */
+  readonly isOnlyFact?: true
+  /** `lint` has no such places, so it prints these notes always, or if the file has the setting. */
+  readonly isPrinted?: 'always' | 'if-written'
+  /** The editor finds the same violation of a schema in the text, at its exact position. */
+  readonly isSchemaViolation?: true
+  /** The message names the field and the object before its first colon. */
+  readonly startsWithField?: true
+  /** For a file in the format before 0.20, its errors concern only the converted values. */
+  readonly judgesConvertedValues?: true
+  /** A network policy drops this traffic, so programs see only a timeout. */
+  readonly causesTimeouts?: true
+  /** It would count running pods twice, so a plan judges the host's limits by its effects instead. */
+  readonly assumesNewInstallation?: true
+  /** A plan adds no step for it: at all, or for a version that runs only briefly on the way. */
+  readonly needsNoPlanStep?: 'ever' | 'on-the-way'
+  /** A plan also reports it for the versions on the way. */
+  readonly isReportedOnTheWay?: true
+  /** Its fix only keeps what worked in earlier versions, so a plan applies it even for a warning. */
+  readonly isVersionBug?: true
+}
+
 /**
  * A range of minor chart versions, such as `0.24`. Both ends are included, and a missing end means no limit.
  */
@@ -127,6 +152,11 @@ export interface RuleExample {
 export interface RawFinding {
   /** The settings that cause the violation, the main one first. Empty if it is about a `configField`. */
   readonly paths: readonly Path[]
+  /**
+   * What the finding is about, if its paths cannot tell: a flag, a gate, a defect, or several permissions.
+   * It identifies the finding across a change, and is never shown.
+   */
+  readonly subject?: string | readonly string[]
   /** The form field at which the finding is shown, if it is not about the values. */
   readonly configField?: ConfigField
   /**
@@ -162,18 +192,12 @@ export interface RawFinding {
 }
 
 /** A violation together with the ID, severity and texts of the rule that found it. */
-export interface Finding extends RawFinding {
-  // These fields come from the `Rule`.
-
+export interface Finding
+  extends RawFinding, Pick<Rule, 'why' | 'docs' | 'teamName' | 'traits' | 'hiddenIfSeveralEnabled'> {
   /** The ID of the rule. */
   readonly rule: string
   readonly severity: Severity
-  /** The `hiddenIfSeveralEnabled` of the rule. */
-  readonly hiddenIfSeveralEnabled?: 'backing-stores' | 'distributions'
   readonly title: string
-  readonly why: string
-  readonly docs: readonly string[]
-  readonly teamName?: string
 
   // These fields are added for each finding.
 

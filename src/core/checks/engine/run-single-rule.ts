@@ -22,7 +22,7 @@ import { findPodOutageScope } from './pod-outage.ts'
 //   with `dependsOnPurpose`.
 
 type SeverityFields = Pick<Finding, 'severity' | 'dependsOnPurpose'>
-type RuleFields = Pick<Finding, 'rule' | 'title' | 'why' | 'docs' | 'hiddenIfSeveralEnabled' | 'teamName'>
+type RuleFields = Omit<Finding, 'paths' | 'message' | 'severity'>
 
 /** What is computed once for a rule, to choose the severity of each of its findings. */
 interface SeverityBasis {
@@ -77,11 +77,12 @@ export function omitFixes<T extends RawFinding>(finding: T): Omit<T, 'fix' | 'al
 }
 
 /** Copies the fields that all findings of a rule share, and translates its texts. */
-function copyRuleFields({ id, title, why, docs, hiddenIfSeveralEnabled, teamName }: Rule): RuleFields {
+function copyRuleFields(rule: Rule): RuleFields {
+  const { id, title, why, docs, hiddenIfSeveralEnabled, teamName, traits } = rule
   let fields: RuleFields = { rule: id, title: translate(title), why: translate(why), docs }
   if (hiddenIfSeveralEnabled) fields = { ...fields, hiddenIfSeveralEnabled }
   if (teamName !== undefined) fields = { ...fields, teamName }
-  return fields
+  return traits ? { ...fields, traits } : fields
 }
 
 function buildSeverityBasis(rule: Rule, context: RuleContext): SeverityBasis {

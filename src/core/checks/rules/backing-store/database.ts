@@ -52,6 +52,7 @@ export const databaseOperationRules: readonly Rule[] = [
   },
   {
     id: 'db-connections',
+    traits: { isOnlyFact: true },
     severity: 'info',
     hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The database may run out of connections',
@@ -73,6 +74,7 @@ export const databaseOperationRules: readonly Rule[] = [
   },
   {
     id: 'db-password-in-logs',
+    traits: { isOnlyFact: true },
     severity: 'info',
     hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The log contains the database password',

@@ -52,6 +52,7 @@ export const etcdImageRules: readonly Rule[] = [
   },
   {
     id: 'etcd-image-too-old',
+    traits: { judgesConvertedValues: true },
     severity: 'error',
     versions: { from: '0.28' },
     hiddenIfSeveralEnabled: 'backing-stores',

@@ -24,6 +24,7 @@ const schemePattern = /^(?<scheme>[a-z0-9+.-]+):\/\//i
 export const storeChoiceRules: readonly Rule[] = [
   {
     id: 'store-default-sqlite',
+    traits: { isOnlyFact: true },
     isSkippedIfPlatformChoosesStore: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',

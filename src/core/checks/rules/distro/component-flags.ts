@@ -113,12 +113,13 @@ function checkDuplicateFlags(context: RuleContext, component: KubernetesComponen
     const name = parseDashedFlagName(joinedArgument)
     const itemPath = [...listPath, String(index)]
     const lastArg = lastArgByName.get(name)
+    const subject = `${component} ${name}`
     if (isSingleValueFlag(name) && lastArg?.index !== index) {
-      const finding = buildRepeatedFlagFinding(context, itemPath, joinedArgument)
+      const finding = { ...buildRepeatedFlagFinding(context, itemPath, joinedArgument), subject }
       const isValueLost = lastArg?.joinedArgument !== joinedArgument
       findings.push(isValueLost ? { ...finding, severity: 'warning' } : finding)
     } else if (replacesFlags && generatedFlagNames.has(name)) {
-      findings.push(buildGeneratedFlagFinding(context, itemPath, joinedArgument))
+      findings.push({ ...buildGeneratedFlagFinding(context, itemPath, joinedArgument), subject })
     }
   }
   return findings
@@ -158,9 +159,10 @@ function checkFlagFormats(context: RuleContext, component: KubernetesComponent):
     .filter(
       ({ joinedArgument }) => typeof joinedArgument !== 'string' || !validFlagPattern.test(joinedArgument),
     )
-    .map(({ joinedArgument, index }) =>
-      buildMalformedFlagFinding(context, [...listPath, String(index)], joinedArgument),
-    )
+    .map(({ joinedArgument, index }) => ({
+      ...buildMalformedFlagFinding(context, [...listPath, String(index)], joinedArgument),
+      subject: `${component} ${JSON.stringify(joinedArgument)}`,
+    }))
 }
 
 function buildMalformedFlagFinding(context: RuleContext, itemPath: Path, flag: Json): RawFinding {

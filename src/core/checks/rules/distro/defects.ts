@@ -24,6 +24,7 @@ const buildApiKeyOverrides = (namespace: string) => ({ external: { platform: { a
 /** Reports the known bugs that affect these values or this host cluster. */
 export const versionDefectRule: Rule = {
   id: 'version-defect',
+  traits: { isVersionBug: true, isReportedOnTheWay: true },
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   title: 'Known defect of this version',
@@ -67,6 +68,7 @@ const renewalDefect = defects['certificates-not-renewed']
  */
 export const certificatesNotRenewedRule: Rule = {
   id: 'certificates-not-renewed',
+  traits: { needsNoPlanStep: 'on-the-way' },
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   versions: { from: '0.26', to: '0.32' },
@@ -89,7 +91,7 @@ export const certificatesNotRenewedRule: Rule = {
 }
 
 function buildDefectFinding(context: RuleContext, defect: TriggeredDefect): RawFinding {
-  const { warning } = defect
+  const { warning, id: subject } = defect
   const versionsWithFix = listNewerFixedVersions(context.catalog.chartVersion, defect)
   const message = appendFixedInVersions(
     `${translate(warning.title)}. ${translate(warning.workaround)}`,
@@ -98,8 +100,8 @@ function buildDefectFinding(context: RuleContext, defect: TriggeredDefect): RawF
   // If no setting triggers the defect, the finding is shown at the form field for the chart version.
   const finding: RawFinding =
     warning.path === undefined
-      ? { paths: [], configField: 'chart', message }
-      : { paths: [splitDottedPath(warning.path)], message }
+      ? { paths: [], configField: 'chart', subject, message }
+      : { paths: [splitDottedPath(warning.path)], subject, message }
 
   // Some workarounds add an item to a list in the values, which a fix can do.
   const listAddition = warning.workaroundListItem

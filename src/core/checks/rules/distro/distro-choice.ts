@@ -47,6 +47,8 @@ export const distroRules: readonly Rule[] = [
   },
   {
     id: 'distro-k3s',
+    // The plan itself converts k3s to k8s.
+    traits: { needsNoPlanStep: 'ever' },
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: ({ chartMinor }) => getRetirementSeverity('k3s', chartMinor),
     hidesSameSettingFindingsOf: ['value-key-removed-on-upgrade', 'value-key-unknown'],

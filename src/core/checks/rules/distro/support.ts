@@ -101,6 +101,7 @@ export function describeVersionSupport(chartId: string, { state, until }: Suppor
 export const versionSupportRules: readonly Rule[] = [
   {
     id: 'version-eol',
+    traits: { needsNoPlanStep: 'ever' },
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'This version is no longer supported',
@@ -129,6 +130,7 @@ export const versionSupportRules: readonly Rule[] = [
   },
   {
     id: 'version-support-ends',
+    traits: { isOnlyFact: true, needsNoPlanStep: 'ever' },
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'Support for this version ends soon',

@@ -33,6 +33,7 @@ const imageVersionPattern = /:v?(?<major>\d+)\.(?<minor>\d+)\.(?<patch>\d+)/
 export const dnsForwardingRules: readonly Rule[] = [
   {
     id: 'netpol-fallback-dns',
+    traits: { causesTimeouts: true },
     severity: 'info',
     title: 'Queries may leak to a public DNS server',
     why: 'With network policies, CoreDNS asks the server in fallbackDns if the DNS of the host cluster does not answer. The default is a public server of Google.',

@@ -23,6 +23,7 @@ const guaranteedResources: JsonObject = {
 
 export const burstablePodRule: Rule = {
   id: 'resources-qos-note',
+  traits: { isOnlyFact: true },
   severity: 'info',
   title: 'The pod is Burstable, not Guaranteed',
   why: 'Init containers count too, and the one that unpacks Kubernetes requests less than its limit.',

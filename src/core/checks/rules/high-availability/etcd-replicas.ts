@@ -56,6 +56,7 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
   },
   {
     id: 'embedded-helm-bootstrap',
+    traits: { isOnlyFact: true },
     severity: 'info',
     hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Install one replica first, then scale',

@@ -55,6 +55,7 @@ export const haReplicaRules: readonly Rule[] = [
   },
   {
     id: 'ha-even-is-fine',
+    traits: { isOnlyFact: true },
     severity: 'info',
     hiddenIfSeveralEnabled: 'backing-stores',
     title: 'An even number of replicas is fine here',
@@ -72,6 +73,7 @@ export const haReplicaRules: readonly Rule[] = [
   },
   {
     id: 'ha-host-outage',
+    traits: { isOnlyFact: true },
     severity: 'info',
     title: 'Replicas do not survive a host cluster outage',
     why: 'Replicas help if a pod or node fails. If the host cluster is lost, only a snapshot stored elsewhere helps.',

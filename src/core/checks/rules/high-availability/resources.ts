@@ -125,6 +125,7 @@ export const resourceRules: readonly Rule[] = [
   },
   {
     id: 'resources-profile',
+    traits: { isOnlyFact: true },
     severity: 'info',
     title: 'Below the recommended size for production',
     why: 'The vendor recommends for each replica: 1 CPU and 2Gi for sandboxes, 2 CPU and 4Gi for small teams, 4 CPU and 8Gi for production, more with many operators.',

@@ -30,6 +30,7 @@ const withCpuDefault = (cpu: string) => ({ type: 'Container', default: { cpu } }
 export const hostLimitRules: readonly Rule[] = [
   {
     id: 'namespace-limitrange-rejects',
+    traits: { assumesNewInstallation: true },
     severity: 'error',
     requiredHostFacts: ['limitRanges'],
     hiddenIfSeveralEnabled: 'backing-stores',
@@ -60,6 +61,7 @@ export const hostLimitRules: readonly Rule[] = [
   },
   {
     id: 'namespace-quota-needs-limits',
+    traits: { assumesNewInstallation: true },
     severity: 'error',
     requiredHostFacts: ['quotas', 'limitRanges'],
     hiddenIfSeveralEnabled: 'backing-stores',
@@ -82,6 +84,8 @@ export const hostLimitRules: readonly Rule[] = [
   },
   {
     id: 'namespace-limits-not-checked',
+    // Without this note, the limits in the user's host facts would seem to have passed.
+    traits: { isPrinted: 'always' },
     severity: 'info',
     title: 'Limits of the namespace are not checked',
     why: 'The facts do not show whether they accept the pods. For a new virtual cluster, the trial in Install asks the host cluster itself.',

@@ -52,6 +52,7 @@ export const hostNamespaceRules: readonly Rule[] = [
   },
   {
     id: 'namespace-quota-exceeded',
+    traits: { assumesNewInstallation: true },
     severity: 'error',
     hiddenIfSeveralEnabled: 'backing-stores', // With several backing stores, the pods and volumes are unknown.
     requiredHostFacts: ['quotas'],

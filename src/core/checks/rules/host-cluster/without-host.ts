@@ -43,6 +43,7 @@ const implicitStandaloneExample: RuleExample = {
 const installationRules: readonly Rule[] = [
   {
     id: 'standalone-install',
+    traits: { isOnlyFact: true, isPrinted: 'always' },
     alsoInDeploymentModes: ['standalone', 'docker'],
     // Without a deployment mode, the installer uses Helm. That is a warning, because Helm cannot install the
     // file.
@@ -65,6 +66,7 @@ const installationRules: readonly Rule[] = [
   },
   {
     id: 'docker-driver',
+    traits: { isOnlyFact: true, isPrinted: 'always' },
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     versions: { from: '0.31' },

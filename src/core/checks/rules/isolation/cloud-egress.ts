@@ -72,6 +72,7 @@ const serviceAccountSync = { sync: { toHost: { serviceAccounts: { enabled: true 
 export const cloudEgressRules: readonly Rule[] = [
   {
     id: 'netpol-node-dns',
+    traits: { causesTimeouts: true },
     severity: 'warning',
     title: 'Network policies may block DNS',
     why: 'They allow DNS only to the kube-dns pods in kube-system. The clouds can answer queries on the node instead. The control plane finds etcd and databases by name, so it then does not start.',
@@ -103,6 +104,7 @@ export const cloudEgressRules: readonly Rule[] = [
   },
   {
     id: 'netpol-cloud-identity',
+    traits: { causesTimeouts: true },
     severity: 'warning',
     title: 'Network policy blocks the cloud identity',
     why: 'Workload Identity on GKE and EKS Pod Identity hand out tokens at a link-local address of the node.',

@@ -40,6 +40,7 @@ const metricsIntegration = { integrations: { metricsServer: { enabled: true } } 
 const rules: readonly Rule[] = [
   {
     id: 'isolation-blocks-ingress',
+    traits: { causesTimeouts: true },
     severity: 'warning',
     versions: { from: '0.31' },
     title: 'Network policy blocks traffic to workloads',
@@ -66,6 +67,7 @@ const rules: readonly Rule[] = [
   },
   {
     id: 'isolation-blocks-host-service',
+    traits: { causesTimeouts: true },
     severity: 'warning',
     hidesAllFindingsOf: ['netpol-private-egress'],
     title: 'Network policy blocks a replicated Service',
@@ -111,6 +113,7 @@ const rules: readonly Rule[] = [
   },
   {
     id: 'isolation-blocks-metrics',
+    traits: { causesTimeouts: true },
     severity: 'warning',
     title: 'Network policy blocks the metrics server',
     why: 'The control plane may reach other namespaces only on ports 443, 6443 and 8443, but the pods of the metrics server usually listen on 10250. Before 0.25, you need a NetworkPolicy of your own.',

@@ -35,6 +35,7 @@ const defaultPolicyExample: RuleExample = { overrides: { policies: { networkPoli
 export const networkPolicyRules: readonly Rule[] = [
   {
     id: 'netpol-api-blocked',
+    traits: { causesTimeouts: true, isVersionBug: true },
     severity: 'warning',
     versions: { from: '0.31', to: '0.33' },
     title: 'Network policy blocks the API from outside',
@@ -65,6 +66,7 @@ export const networkPolicyRules: readonly Rule[] = [
   },
   {
     id: 'netpol-dns-labels',
+    traits: { causesTimeouts: true },
     severity: 'warning',
     title: 'Network policies block DNS on OpenShift',
     why: 'They allow DNS only to pods with the label k8s-app: kube-dns in kube-system. OpenShift runs its DNS elsewhere.',
@@ -94,6 +96,7 @@ export const networkPolicyRules: readonly Rule[] = [
   },
   {
     id: 'netpol-private-egress',
+    traits: { causesTimeouts: true },
     severity: 'info',
     title: 'Workloads cannot reach private networks',
     why: 'They can reach the internet, but not ranges such as 10.0.0.0/8 and 192.168.0.0/16, where company databases often run.',

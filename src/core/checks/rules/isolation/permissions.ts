@@ -147,7 +147,7 @@ function checkDisabledRole(context: RuleContext, role: ChartRole): readonly RawF
     return [{ paths, severity: 'info', message: lack, fix: enableFix }]
   const stopsSync = missingRbacRules.some((rbacRule) => findBlockedSync(context.values, role.path, rbacRule))
   const message = stopsSync ? `${lack} ${describeStoppedSync()}` : lack
-  return [{ paths, message, fix: enableFix }]
+  return [{ paths, subject: listGaps(context, role, missingRbacRules), message, fix: enableFix }]
 }
 
 function isRoleDisabled({ values }: RuleContext, role: ChartRole): boolean {
@@ -191,6 +191,7 @@ function checkOverwrittenRole(context: RuleContext, role: ChartRole): readonly R
   if (missingRbacRules.length === 0) return []
   const finding = {
     paths: [overwritePath],
+    subject: listGaps(context, role, missingRbacRules),
     fix: fix.toConfirm(
       t`Add the missing rules`,
       editValue.set(overwritePath, [...userRbacRules, ...missingRbacRules]),
@@ -213,6 +214,15 @@ function checkOverwrittenRole(context: RuleContext, role: ChartRole): readonly R
       ...(startsNoSyncer && { stops: 'workloads' as const }),
     },
   ]
+}
+
+/** An old gap counts as another one once it stops the sync. */
+function listGaps({ values }: RuleContext, role: ChartRole, rules: readonly JsonObject[]): readonly string[] {
+  return rules.flatMap((rule) => {
+    const gaps = [...readRbacRuleList(rule, 'verbs')]
+    if (findBlockedSync(values, role.path, rule)) gaps.push('sync')
+    return gaps.map((gap) => JSON.stringify([role.kind, rule['apiGroups'], rule['resources'], gap]))
+  })
 }
 
 const describeStoppedSync = (): string =>

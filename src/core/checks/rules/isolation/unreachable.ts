@@ -41,6 +41,7 @@ const defaultPolicyExample: RuleExample = { overrides: { policies: { networkPoli
 export const unreachableRules: readonly Rule[] = [
   {
     id: 'netpol-bucket-blocked',
+    traits: { causesTimeouts: true },
     severity: 'warning',
     title: 'Network policy blocks the snapshot storage',
     why: 'By default, the control plane may connect only to ports 443, 6443 and 8443. It uploads scheduled snapshots itself.',
@@ -63,6 +64,7 @@ export const unreachableRules: readonly Rule[] = [
   },
   {
     id: 'netpol-external-store',
+    traits: { causesTimeouts: true },
     severity: 'error',
     hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Network policy blocks the store',
@@ -103,6 +105,7 @@ export const unreachableRules: readonly Rule[] = [
   },
   {
     id: 'netpol-issuer-blocked',
+    traits: { causesTimeouts: true },
     severity: 'warning',
     title: 'Network policy blocks the OIDC issuer',
     why: 'By default, the control plane may connect only to ports 443, 6443 and 8443. Without the keys of the issuer, the API server rejects all of its tokens.',
@@ -118,6 +121,7 @@ export const unreachableRules: readonly Rule[] = [
   },
   {
     id: 'netpol-proxy-blocked',
+    traits: { causesTimeouts: true },
     severity: 'warning',
     title: 'Network policy blocks the HTTP proxy',
     why: 'By default, the control plane may connect only to ports 443, 6443 and 8443. Without its proxy, it reaches nothing outside the host cluster.',

@@ -20,6 +20,7 @@ const exactIntegerPattern = /^\d{1,15}$/
 
 export const kubernetesValuesRule: Rule = {
   id: 'kubernetes-rejects',
+  traits: { isSchemaViolation: true, startsWithField: true },
   severity: 'error',
   title: 'Kubernetes rejects this value',
   why: 'The chart copies these values to Kubernetes objects without checking them, so the installation fails only when they are created.',

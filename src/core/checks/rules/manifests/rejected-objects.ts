@@ -24,6 +24,7 @@ const validationSource = 'kubernetes/kubernetes pkg/apis/core/validation/validat
 export const rejectedObjectRules: readonly Rule[] = [
   {
     id: 'kubernetes-rejects-object',
+    traits: { startsWithField: true },
     severity: 'error',
     hidesSameSettingFindingsOf: ['limitrange-own-pods', 'pdb-min-ge-replicas'],
     title: 'Kubernetes rejects an object',
@@ -42,6 +43,7 @@ export const rejectedObjectRules: readonly Rule[] = [
   },
   {
     id: 'kubernetes-no-pod',
+    traits: { startsWithField: true },
     severity: 'error',
     title: 'No pod is created',
     why: 'The installation succeeds, but Kubernetes rejects the pods of the workload. The reason appears only in its events.',
@@ -63,6 +65,7 @@ export const rejectedObjectRules: readonly Rule[] = [
   },
   {
     id: 'kubernetes-server-side-apply',
+    traits: { startsWithField: true },
     severity: 'error',
     title: 'Helm 4 cannot install an object',
     why: 'Helm 4 uses server-side apply, which rejects unknown fields and duplicate entries. Helm 3 installs the object, and Kubernetes ignores them.',

@@ -41,6 +41,7 @@ export const persistenceRules: readonly Rule[] = [
   },
   {
     id: 'kind-explained',
+    traits: { isOnlyFact: true },
     severity: 'info',
     hiddenIfSeveralEnabled: 'backing-stores',
     onlyIfSetByUser: [
@@ -64,6 +65,7 @@ export const persistenceRules: readonly Rule[] = [
   },
   {
     id: 'persistence-off-sqlite',
+    traits: { isOnlyFact: true, isPrinted: 'if-written' },
     // For development, storage without a volume can be intended.
     severity: ({ cluster }) => (cluster.intent === 'development' ? 'info' : 'warning'),
     hiddenIfSeveralEnabled: 'backing-stores',

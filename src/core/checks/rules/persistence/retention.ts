@@ -105,6 +105,7 @@ export const retentionRules: readonly Rule[] = [
   },
   {
     id: 'retention-retain-leftover',
+    traits: { isOnlyFact: true },
     severity: 'info',
     hiddenIfSeveralEnabled: 'backing-stores',
     onlyIfSetByUser: [

@@ -35,6 +35,7 @@ export const volumeSnapshotRules: readonly Rule[] = [
   },
   {
     id: 'volume-snapshot-pair',
+    traits: { judgesConvertedValues: true },
     severity: 'error',
     versions: { from: '0.21', to: '0.35' },
     stops: 'api',

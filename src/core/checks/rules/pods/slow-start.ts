@@ -21,6 +21,7 @@ const slowLimitCores = 0.1
 
 export const slowStartRule: Rule = {
   id: 'init-container-slow-start',
+  traits: { isOnlyFact: true, isPrinted: 'if-written' },
   severity: 'info',
   // The path of the limit depends on the distribution, so the finding is hidden if several are enabled.
   hiddenIfSeveralEnabled: 'distributions',

@@ -27,6 +27,7 @@ const aksCluster = { platform: 'aks', zones: 3 } as const
 
 export const spreadZonalVolumesRule: Rule = {
   id: 'spread-zonal-volumes',
+  traits: { isOnlyFact: true },
   severity: 'info',
   // If the values enable several backing stores, we cannot tell which volumes exist.
   hiddenIfSeveralEnabled: 'backing-stores',

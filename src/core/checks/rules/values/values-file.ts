@@ -43,6 +43,7 @@ interface UnknownKey {
 export const schemaRules: readonly Rule[] = [
   {
     id: 'value-key-unknown',
+    traits: { isSchemaViolation: true, judgesConvertedValues: true },
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     stops: 'api',
@@ -76,6 +77,7 @@ export const schemaRules: readonly Rule[] = [
   },
   {
     id: 'value-refused',
+    traits: { isSchemaViolation: true },
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     stops: 'api',

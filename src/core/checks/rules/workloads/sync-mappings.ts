@@ -84,6 +84,7 @@ export const syncMappingRules: readonly Rule[] = [
   },
   {
     id: 'sync-namespaces',
+    traits: { judgesConvertedValues: true },
     severity: 'error',
     versions: { from: '0.26' },
     stops: 'api',

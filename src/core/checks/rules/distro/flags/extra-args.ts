@@ -4,7 +4,7 @@ import { valuePaths } from '../../../../cluster/topology/paths.ts'
 import type { Edit } from '../../../../config.ts'
 import type { JsonObject, Json, JsonArray, Path } from '../../../../text/json.ts'
 import { splitDottedPath, read } from '../../../../text/values/tree.ts'
-import type { RuleExample, RuleContext } from '../../../engine/rule.ts'
+import type { RawFinding, RuleExample, RuleContext } from '../../../engine/rule.ts'
 import { editValue, editList } from '../../../engine/fixes.ts'
 import { ruleExample } from '../../../engine/example.ts'
 
@@ -136,4 +136,9 @@ function countFlagItems(values: JsonObject, itemPath: Path): number {
 /** Builds a rule example with flags for the API server of the Kubernetes release `tag`. */
 export function apiFlagsExample(tag: string, ...extraArgs: JsonArray): RuleExample {
   return { chart: '0.36', ...ruleExample.k8s({ image: { tag }, apiServer: { extraArgs } }) }
+}
+
+/** Returns where a finding about a flag is. The names are those of its faulty parts, such as gates. */
+export function locateFlag(flag: ComponentFlag, names = [flag.name]): Pick<RawFinding, 'paths' | 'subject'> {
+  return { paths: [flag.path], subject: names.map((name) => `${flag.component} ${name}`) }
 }

@@ -20,6 +20,7 @@ import {
   kubernetesComponents,
   maxFlagFindings,
   readComponentFlags,
+  locateFlag,
 } from './extra-args.ts'
 
 // These rules check the `--feature-gates` flags against the Kubernetes version of the virtual cluster. A
@@ -143,10 +144,11 @@ function checkLockedGatesInFlag(
   }
   const [firstConflict] = conflicts
   if (!firstConflict) return []
-  const names = [...new Set(conflicts.map(({ gate }) => gate.name))].join(', ')
+  const gateNames = [...new Set(conflicts.map(({ gate }) => gate.name))]
+  const names = gateNames.join(', ')
   return [
     {
-      paths: [flag.path],
+      ...locateFlag(flag, gateNames),
       message: t`${names} cannot be set to ${firstConflict.gate.value} since Kubernetes 1.${firstConflict.lockMinor}, so ${flag.component} will not start.`,
       fix: fix.toConfirm(t`Remove ${names}`, buildReplaceGatesEdit(context, flag, remainingTexts)),
     },
@@ -196,9 +198,9 @@ function buildUnknownGateFinding(
   })
   const removeFix = fix.toConfirm(t`Remove ${nameAsWritten}`, buildRemoveGateEdit(context, flag, name))
   const intendedName = guessIntendedOption(gateTable, name, kubeMinor)
-  if (intendedName === null) return { paths: [flag.path], message, fix: removeFix }
+  if (intendedName === null) return { ...locateFlag(flag, [name]), message, fix: removeFix }
 
-  const finding = { paths: [flag.path], message: `${message} ${t`Did you mean "${intendedName}"?`}` }
+  const finding = { ...locateFlag(flag, [name]), message: `${message} ${t`Did you mean "${intendedName}"?`}` }
   // Renaming would not help if the intended gate is locked to the other value.
   const intendedGate = { ...gate, name: intendedName }
   const isIntendedGateLocked =

@@ -12,6 +12,7 @@ import {
   kubernetesComponents,
   maxFlagFindings,
   readComponentFlags,
+  locateFlag,
 } from './extra-args.ts'
 import { getBaseName } from '../../../../text/basics.ts'
 
@@ -152,7 +153,10 @@ function checkFile(context: RuleContext, flag: ComponentFlag, filePath: string):
   const cause = findMissingFileCause(context, filePath)
   if (!cause) return []
   const dashedName = `--${flag.name}`
-  const finding = { paths: [flag.path], message: describeMissingFile(dashedName, filePath, cause) }
+  const finding = {
+    ...locateFlag(flag, [`${flag.name}=${filePath}`]),
+    message: describeMissingFile(dashedName, filePath, cause),
+  }
   const removeFix = fix.toConfirm(t`Remove ${dashedName}`, buildRemoveFlagEdit(context, flag.path))
   const canMountFile = cause.kind === 'no-mount' && !filePath.endsWith('/')
   if (!canMountFile) return [{ ...finding, fix: removeFix }]

@@ -4,7 +4,7 @@ import { findMissingOidcFlags } from '../../../../cluster/topology/missing-value
 import { fix } from '../../../engine/fixes.ts'
 import type { RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
 import { ruleExample } from '../../../engine/example.ts'
-import { buildReplaceFlagEdit, type ComponentFlag, readComponentFlags } from './extra-args.ts'
+import { buildReplaceFlagEdit, type ComponentFlag, readComponentFlags, locateFlag } from './extra-args.ts'
 
 // This rule checks the `--oidc-*` flags, with which the API server of the virtual cluster accepts logins
 // through OpenID Connect.
@@ -37,7 +37,7 @@ export const oidcFlagsRule: Rule = {
     const configFileFlag = findLastFlag('authentication-config')
     if (configFileFlag) {
       return [
-        { paths: [configFileFlag.path], message: t`--authentication-config excludes all --oidc flags.` },
+        { ...locateFlag(configFileFlag), message: t`--authentication-config excludes all --oidc flags.` },
       ]
     }
     // The path of a missing flag ends in the name of the flag, such as `--oidc-client-id`.
@@ -77,6 +77,7 @@ function checkIssuerUrl(context: RuleContext, flag: ComponentFlag | undefined): 
   const formFieldPath = [...flag.path.slice(0, -1), dashedName]
   const finding = {
     paths: [flag.path, formFieldPath],
+    subject: flag.name,
     message: t`The issuer must be a URL with https://, without a user, query or fragment.`,
   }
   const httpsUrl = `https://${url.replace(/^http:\/\//, '')}`

@@ -11,6 +11,7 @@ import {
   isComponentEnabled,
   readComponentFlags,
   readFlagValue,
+  locateFlag,
 } from './extra-args.ts'
 
 // The controller manager exits if `--controllers` has an unknown name, even one that it only disables.
@@ -63,7 +64,7 @@ function checkRemovedController(context: RuleContext): readonly RawFinding[] {
   )
   if (faultyFlag) {
     const message = t`The controller manager of Kubernetes 1.${kubeMinor} will exit at startup. Remove cloud-node-lifecycle from --controllers.`
-    return [{ paths: [faultyFlag.path], message }]
+    return [{ ...locateFlag(faultyFlag), message }]
   }
 
   const canReplaceFlag = context.chartMinor >= firstChartMinorReplacingFlags

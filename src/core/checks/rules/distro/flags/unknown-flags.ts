@@ -20,6 +20,7 @@ import {
   maxFlagFindings,
   parseDashedFlagName,
   readComponentFlags,
+  locateFlag,
 } from './extra-args.ts'
 
 // This rule reports flags in `extraArgs` that the API server, the controller manager or the scheduler does
@@ -119,16 +120,16 @@ function buildUnknownFlagFinding(context: RuleContext, flag: UnknownFlag): RawFi
   const existsInOtherVersion = knownFlags.byName.has(flag.name)
   if (otherComponent && !existsInOtherVersion) {
     const message = t`${nameAsWritten} is a flag of ${otherComponent}, not of ${component}.`
-    return { paths: [path], message, fix: removeFix }
+    return { ...locateFlag(flag), message, fix: removeFix }
   }
   const message = describeUnsupportedOption(knownFlags, { ...flag, nameAsWritten })
-  if (intendedName === null) return { paths: [path], message, fix: removeFix }
+  if (intendedName === null) return { ...locateFlag(flag), message, fix: removeFix }
 
   const correctedName = `--${intendedName}`
   const valueSuffix = flag.text.slice(parseDashedFlagName(flag.text).length) // `=value`, or empty
   const renameEdit = buildReplaceFlagEdit(context, path, correctedName + valueSuffix)
   return {
-    paths: [path],
+    ...locateFlag(flag),
     message: `${message} ${t`Did you mean "${correctedName}"?`}`,
     fix: fix.toConfirm(t`Rename to ${correctedName}`, renameEdit),
     alternatives: [removeFix],
