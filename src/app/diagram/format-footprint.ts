@@ -1,4 +1,4 @@
-import type { Footprint } from '../../core/index.ts'
+import { type Footprint, bytesPerGibibyte } from '../../core/index.ts'
 import { formatLocalNumber, t } from '../../i18n/index.ts'
 
 // Formats the "footprint" for display: the pods, CPU, memory and storage that a virtual cluster needs from
@@ -12,7 +12,6 @@ interface FootprintFigure {
   readonly tooltip: string
 }
 
-const bytesPerGi = 2 ** 30
 const bytesPerMi = 2 ** 20
 
 /** Lists the numbers of a footprint that are shown on one line. */
@@ -44,7 +43,7 @@ export function formatShortNumber(value: number): string {
 /** Formats bytes in Kubernetes units: `320 Mi`, `4.62 Gi`, or `0` for none. */
 export function formatShortBytes(bytes: number): string {
   if (bytes === 0) return '0'
-  return bytes < bytesPerGi
+  return bytes < bytesPerGibibyte
     ? `${formatShortNumber(bytes / bytesPerMi)} Mi`
-    : `${formatShortNumber(bytes / bytesPerGi)} Gi`
+    : `${formatShortNumber(bytes / bytesPerGibibyte)} Gi`
 }

@@ -9,6 +9,7 @@ import {
   findRelatedProFeature,
   severities,
   tierNames,
+  measuredMemory,
 } from '../../core/index.ts'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { findTranslatedSettingTitle } from '../../wizard/help/setting-title.ts'
@@ -147,7 +148,7 @@ function formatMemoryEstimate(path: Path): string {
   const table = formatTable('Estimated memory with shared nodes', listMemoryEstimateRows(path))
   return (
     table &&
-    `${table}  From one run with ordinary pods. CPU is not estimated.\n  Every 100 large CRDs add 0.6Gi to the control plane, and 64Mi to etcd.\n`
+    `${table}  From one run with ordinary pods. CPU is not estimated.\n  Every 100 large CRDs add ${measuredMemory.controlPlane.per100Crds} to the control plane, and ${measuredMemory.etcd.per100Crds} to etcd.\n`
   )
 }
 

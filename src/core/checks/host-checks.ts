@@ -32,6 +32,7 @@ import { listExportChecks } from '../cluster/needs/kubeconfig-export.ts'
 import { listDnsLoginChecks } from '../cluster/needs/pull-secrets.ts'
 import { listEtcdCertificateChecks } from '../cluster/needs/etcd-certificate.ts'
 import { formatEnsureNamespaceCommand } from '../text/shell/ensure-namespace.ts'
+import { hasPrivateNodes } from '../cluster/topology/paths.ts'
 
 export type {
   AnsweredCheck,
@@ -195,8 +196,7 @@ function listPodChecks(input: CheckInput, exampleRegistryAddress: string | undef
  * chart does not create the account.
  */
 function listTenantAccountChecks(effectiveValues: JsonObject, release: Release): readonly HostCheck[] {
-  const hasPrivateNodes = read.switchAsString(effectiveValues, ['privateNodes', 'enabled']) === 'true'
-  if (hasPrivateNodes) return []
+  if (hasPrivateNodes(effectiveValues)) return []
   const configuredName = read.scalarAsString(effectiveValues, [
     'controlPlane',
     'advanced',

@@ -9,7 +9,7 @@ import type { PrintedCommand } from '../../core/text/shell/command.ts'
 import { buildFailFastSubshell } from '../../core/text/shell/compose.ts'
 import { addKubeContextGuards } from './host-guard.ts'
 import { addGitOpsPause } from './installers.ts'
-import { isEffectiveSettingTrue, type RunbookContext, getSecretAndLeaseNames } from './runbook-context.ts'
+import { type RunbookContext, getSecretAndLeaseNames } from './runbook-context.ts'
 import {
   buildScheduledBackupChecks,
   buildScheduledBackupDownload,
@@ -33,6 +33,7 @@ import {
 } from './write.ts'
 import { buildSqliteFileRestoreBlocks } from './stores/sqlite-file.ts'
 import { chooseChartLabelSource } from './deployed-version.ts'
+import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
 
 // The runbook's sections on backup and restore. This file chooses the procedure that fits the backing store;
 // the folder `stores` has the procedures.
@@ -150,7 +151,7 @@ function addRestoreSafeguards(
 
   const guardedBlocks = addKubeContextGuards(context, storeBlocks)
   const restoreBlocks = addPauseIfNeeded(context, guardedBlocks)
-  if (isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) {
+  if (hasPrivateNodes(context.view.effectiveValues)) {
     return [...restoreBlocks, runbookBlock.text(describeRestoredPrivateNodes())]
   }
   return [

@@ -18,11 +18,11 @@ import { splitDottedPath, read } from '../../core/text/values/tree.ts'
 import {
   formatKubectlSelector,
   readObjectName,
-  isEffectiveSettingTrue,
   getSecretAndLeaseNames,
   type RunbookContext,
 } from './runbook-context.ts'
 import { kubectl, type RunbookBlock, type RunbookSection, runbookBlock } from './write.ts'
+import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
 
 // The runbook's sections on reaching the API server of a virtual cluster: its DNS record, connecting to it,
 // and joining private nodes.
@@ -68,7 +68,7 @@ export function buildConnectSection(context: RunbookContext): RunbookSection {
  * `vcluster token` and private nodes exist since 0.26.
  */
 export function buildJoinNodesSection(context: RunbookContext): RunbookSection | null {
-  if (!isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) return null
+  if (!hasPrivateNodes(context.view.effectiveValues)) return null
   return {
     id: 'join-nodes',
     title: t`Join nodes`,

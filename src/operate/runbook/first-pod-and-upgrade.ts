@@ -4,9 +4,10 @@ import { type PrintedCommand, commandAfterDoubleDash } from '../../core/text/she
 import { buildConnectCommand } from '../../core/exchange/installers/shared/commands.ts'
 import { buildSecretFileWarning } from './install.ts'
 import { buildApplyAndVerifyBlocks } from './installers.ts'
-import { isEffectiveSettingTrue, type RunbookContext } from './runbook-context.ts'
+import type { RunbookContext } from './runbook-context.ts'
 import { kubectl, type RunbookSection, runbookBlock } from './write.ts'
 import { findMirroredBusybox } from '../../core/cluster/topology/images/images.ts'
+import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
 
 // Two sections of the runbook: running a first pod, and upgrading the virtual cluster.
 
@@ -49,7 +50,7 @@ export function buildFirstPodSection(context: RunbookContext): RunbookSection {
       t`The pod is Running within a minute. Your own manifests and Helm charts work in the same way.`,
     ),
   ]
-  const isPodSyncedToHost = !isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])
+  const isPodSyncedToHost = !hasPrivateNodes(context.view.effectiveValues)
   if (isPodSyncedToHost) {
     const listHostPodsCommand = kubectl(context, 'get', 'pods')
     blocks.push(

@@ -3,8 +3,9 @@ import { summariseEffect } from '../../core/cluster/changes/effect.ts'
 import { storeDisplayNames } from '../../core/cluster/topology/stores.ts'
 import type { Json, Path } from '../../core/text/json.ts'
 import { formatPath, getAtPath } from '../../core/text/values/tree.ts'
-import { type RunbookContext, isEffectiveSettingTrue } from './runbook-context.ts'
+import type { RunbookContext } from './runbook-context.ts'
 import { type RunbookSection, runbookBlock } from './write.ts'
+import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
 
 // The runbook's section on the settings that are hard to change later. Its table has their current values,
 // and describes the effect of a change in the same words as the check of an upgrade.
@@ -115,8 +116,7 @@ function listStatefulSetRows(context: RunbookContext, statefulSetPath: Path): re
 /** Lists the features that cannot be switched on or off later. */
 function listFeatureRows(context: RunbookContext): readonly SettingRow[] {
   const rows: SettingRow[] = []
-  const canUseVpn =
-    context.minor >= firstMinorWithVpn && isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])
+  const canUseVpn = context.minor >= firstMinorWithVpn && hasPrivateNodes(context.view.effectiveValues)
   if (canUseVpn) {
     rows.push(buildSettingRow(context, ['privateNodes', 'vpn', 'enabled'], summariseEffect('vpn-fixed')))
   }

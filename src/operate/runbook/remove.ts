@@ -24,6 +24,7 @@ import {
   runbookBlock,
 } from './write.ts'
 import { findDataLocation } from '../../core/cluster/topology/data-location.ts'
+import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
 
 // The runbook's section "Remove": how to delete the virtual cluster, and the namespaces and volumes that
 // outlive it.
@@ -46,7 +47,7 @@ export function buildRemoveSection(context: RunbookContext): RunbookSection {
  * host cluster, so Kubernetes deletes them together with it. With private nodes, there are no such claims.
  */
 function buildTenantVolumeWarning(context: RunbookContext): readonly RunbookBlock[] {
-  if (isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) return []
+  if (hasPrivateNodes(context.view.effectiveValues)) return []
   return [
     runbookBlock.warning(
       t`The volumes of workloads are deleted as well. Back up the data that you need, or set the reclaim policy of these volumes to Retain.`,

@@ -1,4 +1,4 @@
-import { getAtPath, resolveDeploymentMode } from '../../core/index.ts'
+import { resolveDeploymentMode, hasPrivateNodes } from '../../core/index.ts'
 import type { ConfigCondition, FormRow, StepEntry } from './step.ts'
 
 // Shorthands for declaring the fields and rows of a wizard step, and a condition that many of those rows
@@ -13,5 +13,5 @@ export const toRow = (entry: StepEntry): FormRow => ({ title: entry.title, entri
  */
 export const syncsWorkloadsToHost: ConfigCondition = (config, { effectiveValues }) => {
   const hasHostCluster = resolveDeploymentMode(config) === null
-  return hasHostCluster && getAtPath(effectiveValues, ['privateNodes', 'enabled']) !== true
+  return hasHostCluster && !hasPrivateNodes(effectiveValues)
 }

@@ -6,8 +6,8 @@
  * @checked 2027-01-02
  */
 export const measuredMemory = {
-  controlPlane: { idle: 505, perPod: 0.9 },
-  etcd: { idle: 56, perPod: 0.14 },
+  controlPlane: { idle: 505, perPod: 0.9, per100Crds: '0.6Gi' },
+  etcd: { idle: 56, perPod: 0.14, per100Crds: '64Mi' },
   /** The peak during a rolling restart of a fifth of the Deployments. */
   rolloutFactor: 1.15,
   maxPods: 5000,

@@ -6,7 +6,7 @@ import { isComponentEnabled, kubernetesComponents } from '../rules/distro/flags/
 import { isPathPrefix, read } from '../../text/values/tree.ts'
 import { resolveDistro } from '../../cluster/topology/distro.ts'
 import { usesDefaultDeployment } from '../rules/dns/coredns.ts'
-import { valuePaths } from '../../cluster/topology/paths.ts'
+import { valuePaths, hasPrivateNodes } from '../../cluster/topology/paths.ts'
 
 /** The syncer copies these settings into the pods of tenants. */
 const tenantPodPaths = ['sync.toHost.pods.priorityClassName', 'sync.toHost.pods.runtimeClassName']
@@ -23,8 +23,7 @@ export function findPodOutageScope(context: RuleContext, path: Path): OutageScop
   // Standalone and Docker have none of the other pods.
   if (deploymentMode) return 'nothing'
   if (isPathPrefix(valuePaths.etcdStatefulSet, path)) return topology.hasEtcdStatefulSet ? 'api' : 'nothing'
-  if (tenantPodPaths.includes(dottedPath))
-    return read.isTrue(values, ['privateNodes', 'enabled']) ? 'nothing' : 'workloads'
+  if (tenantPodPaths.includes(dottedPath)) return hasPrivateNodes(values) ? 'nothing' : 'workloads'
   const controlPlanePaths = [valuePaths.controlPlaneStatefulSet, defaultRegistrySettingPath]
   return controlPlanePaths.some((prefix) => isPathPrefix(prefix, path)) ? 'api' : 'nothing'
 }

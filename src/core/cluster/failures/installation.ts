@@ -1,7 +1,7 @@
 import type { Manifest } from '../../chart/render/chart.ts'
 import { findClusterComponentsInView } from '../topology/components.ts'
 import { isStoreInsideControlPlane } from '../topology/data-location.ts'
-import { valuePaths } from '../topology/paths.ts'
+import { valuePaths, hasPrivateNodes } from '../topology/paths.ts'
 import { findDisruptionBudget } from '../topology/scheduling/disruption-budgets.ts'
 import {
   avoidsHostControlPlaneNodes,
@@ -137,7 +137,7 @@ export function buildInstallationModel(
     dns: dnsLocation,
     lease: readLeaseSettings(effectiveValues),
     doesSinglePodElect: electsLeader(1, parseMinorNumber(minor)),
-    hasPrivateNodes: read.isTrue(effectiveValues, ['privateNodes', 'enabled']),
+    hasPrivateNodes: hasPrivateNodes(effectiveValues),
     hasOversizedNodeAffinity: presentWorkloads.some(({ podSpec }) => isNodeAffinityTooLarge(podSpec)),
   }
 }

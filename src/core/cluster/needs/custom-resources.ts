@@ -4,6 +4,7 @@ import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { HostCheck } from './check.ts'
 import { integrationResources } from '../../chart/facts/integration-resources.ts'
+import { hasPrivateNodes } from '../topology/paths.ts'
 
 // Lists the CustomResourceDefinitions (CRDs) that the host cluster must have for the values to work.
 
@@ -66,7 +67,7 @@ const isSwitchOn = (values: JsonObject, path: Path): boolean => read.switchAsStr
  * private nodes, nothing is synced.
  */
 export function listSyncedKindChecks(values: JsonObject): readonly HostCheck[] {
-  if (isSwitchOn(values, ['privateNodes', 'enabled'])) return []
+  if (hasPrivateNodes(values)) return []
   const syncedCrdNames = new Set([...listIntegrationCrdNames(values), ...listCustomSyncCrdNames(values)])
   return [...syncedCrdNames].map(buildCrdCheck)
 }

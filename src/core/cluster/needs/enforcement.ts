@@ -22,6 +22,7 @@ import type { JsonObject } from '../../text/json.ts'
 import type { Release } from '../../config.ts'
 import { findMirroredBusybox } from '../topology/images/images.ts'
 import { listPullSecretNames } from './pull-secrets.ts'
+import { hasPrivateNodes } from '../topology/paths.ts'
 
 // Network policies only work if the network plugin of the host cluster enforces them. This file builds the
 // check for that, the commands that turn enforcement on in each cloud, and a test that proves it.
@@ -221,7 +222,7 @@ export const listNetworkPolicyTestSteps: ListFromValues<PostInstallStep> = (valu
     read.isTrue(values, splitDottedPath(`${section}.enabled`)),
   )
   // With private nodes, the workloads do not run on the host cluster.
-  if (!usesPolicies || read.isTrue(values, splitDottedPath('privateNodes.enabled'))) return []
+  if (!usesPolicies || hasPrivateNodes(values)) return []
   return [
     {
       id: 'enforcement',

@@ -6,6 +6,7 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { getControlPlaneAccountName } from '../topology/cloud-use.ts'
 import { type HostCheck, buildKubectlGetCheck } from './check.ts'
 import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
+import { hasPrivateNodes } from '../topology/paths.ts'
 
 // Some settings need a part of vCluster that its chart does not install: the host path mapper, which lets
 // logging agents find the logs of pods, or the agent of vCluster Platform. This file lists the checks and
@@ -17,8 +18,7 @@ import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
  */
 function readMapperMode(values: JsonObject): 'own' | 'central' | null {
   const mapper = read.object(values, splitDottedPath('controlPlane.hostPathMapper'))
-  const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
-  const needsMapper = read.isTrue(mapper, ['enabled']) && !hasPrivateNodes
+  const needsMapper = read.isTrue(mapper, ['enabled']) && !hasPrivateNodes(values)
   if (!needsMapper) return null
   return read.isTrue(mapper, ['central']) ? 'central' : 'own'
 }

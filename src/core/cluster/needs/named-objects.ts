@@ -5,6 +5,7 @@ import { formatCommandText, type ShellOption } from '../../text/shell/command.ts
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { findEnabledSleepSection } from '../topology/sleep.ts'
 import { type HostCheck, buildClusterObjectCheck, buildNamespacedObjectCheck } from './check.ts'
+import { hasPrivateNodes } from '../topology/paths.ts'
 
 // Builds the checks for objects that the values refer to by name, and that must exist in the host cluster (or
 // must not): synced Secrets and ConfigMaps, replicated Services, and Helm charts to install.
@@ -140,8 +141,4 @@ function buildChartDownloadCheck(helmEntry: JsonObject): HostCheck | null {
  */
 function stripCredentials(url: string): string {
   return url.replace(urlCredentialsPattern, '//').replace(urlSuffixPattern, '')
-}
-
-function hasPrivateNodes(values: JsonObject): boolean {
-  return read.switchAsString(values, ['privateNodes', 'enabled']) === 'true'
 }

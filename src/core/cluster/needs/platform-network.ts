@@ -1,9 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import { getPlatformFacts } from '../../chart/facts/platform.ts'
-import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { hasLoadBalancerService, mayUseCloudIdentity } from '../topology/cloud-use.ts'
 import { type HostCheck, buildKubectlGetCheck } from './check.ts'
 import type { ListFromValues } from './prerequisites.ts'
+import { hasPrivateNodes } from '../topology/paths.ts'
 
 // Checks for the network of the host cluster that depend on its platform. The user verifies them before the
 // installation.
@@ -29,8 +29,7 @@ export const listLoadBalancerChecks: ListFromValues<HostCheck> = (values, { clus
  */
 export const listCloudIdentityChecks: ListFromValues<HostCheck> = (values, { cluster }) => {
   if (cluster.platform !== 'gke') return []
-  const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
-  if (hasPrivateNodes || !mayUseCloudIdentity(values)) return []
+  if (hasPrivateNodes(values) || !mayUseCloudIdentity(values)) return []
   const title = t`Workload Identity is enabled on every node pool`
   const labelColumnOption = ['--label-columns', 'iam.gke.io/gke-metadata-server-enabled'] as const
   return [buildKubectlGetCheck('gke-metadata-server', title, 'nodes', labelColumnOption)]

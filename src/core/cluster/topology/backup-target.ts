@@ -5,7 +5,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { chooseBackupMethod } from './backup-method.ts'
 import { resolveDistro } from './distro.ts'
-import { valuePaths } from './paths.ts'
+import { valuePaths, hasPrivateNodes } from './paths.ts'
 import { deriveTopology, type Topology } from './topology.ts'
 
 // Decides which backup job fits a virtual cluster on a host cluster, so that the form and the rules agree.
@@ -33,7 +33,7 @@ function explainSqliteJobObstacle(values: JsonObject, topology: Topology, chartM
       : t`The backup job for SQLite needs vCluster 0.24 or later.`
   }
   // Source: loft-sh/vcluster chart/templates/role.yaml@v0.37.0-rc.1.
-  if (read.isTrue(values, ['privateNodes', 'enabled'])) {
+  if (hasPrivateNodes(values)) {
     return t`The backup job for SQLite needs pods/exec, which the Role lacks with private nodes.`
   }
   // `vcluster restore` reads a file only from a volume claim (pkg/snapshot/pod/pod.go@v0.37.0-rc.1).

@@ -1,4 +1,5 @@
-import { splitDottedPath } from '../../text/values/tree.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { splitDottedPath, read } from '../../text/values/tree.ts'
 
 const statefulSet = 'controlPlane.statefulSet'
 const backingStore = 'controlPlane.backingStore'
@@ -45,3 +46,7 @@ export const valuePaths = {
   hostManifests: splitDottedPath('experimental.deploy.host.manifests'),
   hostManifestsTemplate: splitDottedPath('experimental.deploy.host.manifestsTemplate'),
 }
+
+/** The chart's templates do not use this, because they follow Go's truthiness. */
+export const hasPrivateNodes = (values: JsonObject): boolean =>
+  read.isTrue(values, ['privateNodes', 'enabled'])

@@ -1,7 +1,7 @@
 import { type Manifest, findRenderedObject } from '../../chart/render/chart.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { valuePaths } from './paths.ts'
+import { valuePaths, hasPrivateNodes } from './paths.ts'
 import { memoizePerObject } from '../../text/memoize-per-object.ts'
 
 // Reads the workloads of a virtual cluster itself (control plane, etcd and CoreDNS) into one common shape,
@@ -93,7 +93,7 @@ export const hasSeparateCorednsPods = (values: JsonObject): boolean =>
  */
 export function getDnsLocation(values: JsonObject): 'pods' | 'embedded' | 'none' {
   const isEnabled = read.isTrue(values, [...valuePaths.coredns, 'enabled'])
-  if (!isEnabled || read.isTrue(values, ['privateNodes', 'enabled'])) return 'none'
+  if (!isEnabled || hasPrivateNodes(values)) return 'none'
   return hasSeparateCorednsPods(values) ? 'pods' : 'embedded'
 }
 

@@ -1,4 +1,4 @@
-import { valuePaths } from '../../cluster/topology/paths.ts'
+import { valuePaths, hasPrivateNodes } from '../../cluster/topology/paths.ts'
 import { getDnsLocation } from '../../cluster/topology/workloads.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
@@ -26,7 +26,6 @@ const hasAtMostOneReplica: Condition = (values) =>
 const hasEmbeddedEtcd = isEnabled(valuePaths.embeddedEtcdEnabled)
 const hasExternalDatabase = isEnabled(valuePaths.externalDatabaseEnabled)
 const hasExternalEtcd = isEnabled(valuePaths.externalEtcdEnabled)
-const hasPrivateNodes = isEnabled(splitDottedPath('privateNodes.enabled'))
 const isStandalone = isEnabled(splitDottedPath('controlPlane.standalone.enabled'))
 /** Every starting point for Docker mounts this volume. */
 const isInDocker: Condition = hasDockerVolumeForLocalData

@@ -70,18 +70,25 @@ function applyContainerDefaults(
   { name = '', restartPolicy, resources = {} }: ContainerResources,
   limitRangeItems: readonly LimitRangeAmounts[],
 ): AdmittedContainer {
-  const limits: Record<string, bigint> = {}
-  const requests: Record<string, bigint> = {}
-  for (const item of limitRangeItems) {
-    const { defaultLimits, defaultRequests } = resolveLimitRangeDefaults(item)
-    Object.assign(limits, defaultLimits)
-    Object.assign(requests, defaultRequests)
+  const defaults = { limits: {}, requests: {} }
+  for (const { defaultLimits, defaultRequests } of limitRangeItems.map(resolveLimitRangeDefaults)) {
+    Object.assign(defaults.limits, defaultLimits)
+    Object.assign(defaults.requests, defaultRequests)
   }
-  Object.assign(limits, resources.limits)
-  // A limit without a request also serves as the request.
-  Object.assign(requests, resources.limits, resources.requests)
+  const { limits, requests } = fillInResources<bigint>(resources, defaults)
   return { name, restartPolicy, limits, requests, quotaUsage: toQuotaUsage(requests, limits) }
 }
+
+type Resources<Amount> = Readonly<Record<'limits' | 'requests', Readonly<Record<string, Amount>>>>
+
+/** A limit without a request also serves as the request, before any default does. */
+export const fillInResources = <Amount>(
+  own: Partial<Resources<Amount>>,
+  defaults: Resources<Amount>,
+): Resources<Amount> => ({
+  limits: { ...defaults.limits, ...own.limits },
+  requests: { ...defaults.requests, ...own.limits, ...own.requests },
+})
 
 function toQuotaUsage(requests: BillionthsByResource, limits: BillionthsByResource): BillionthsByResource {
   const usage: Record<string, bigint> = {}

@@ -6,13 +6,13 @@ import { read } from '../../../core/text/values/tree.ts'
 import { type ChangeToApply, buildApplyAndVerifyBlocks } from '../../runbook/installers.ts'
 import {
   listVolumeClaimRefs,
-  isEffectiveSettingTrue,
   type NamedWorkload,
   type RunbookContext,
 } from '../../runbook/runbook-context.ts'
 import { databaseProcedures } from '../../runbook/stores/database.ts'
 import { buildStopWorkloadCommands, buildWaitForNoPodsCommand } from '../../runbook/stores/procedure.ts'
 import { type RunbookBlock, kubectl, runbookBlock } from '../../runbook/write.ts'
+import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
 
 // Builds the commands and warnings of the longer steps in effect-steps.ts, and finds the effects and
 // workloads that a step applies to.
@@ -125,8 +125,7 @@ export function buildDeleteServiceBlocks({ contextBeforeChange }: StepWriterInpu
     ]),
     t`Without --cascade=orphan, Kubernetes would delete all synced objects. A later uninstall leaves existing ones behind: delete them manually.`,
   )
-  const hasPrivateNodes = isEffectiveSettingTrue(contextBeforeChange, ['privateNodes', 'enabled'])
-  if (hasPrivateNodes) return [deleteBlock]
+  if (hasPrivateNodes(contextBeforeChange.view.effectiveValues)) return [deleteBlock]
   const lostPodsWarning = runbookBlock.warning(
     t`Upgrade at once: until the control plane has restarted, Kubernetes deletes every new workload pod. Pods without a controller are lost in the virtual cluster as well.`,
   )

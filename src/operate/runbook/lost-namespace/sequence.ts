@@ -29,6 +29,7 @@ import { shellCode } from '../../../core/text/shell/compose.ts'
 import { getConfiguredInstaller } from '../../../core/exchange/installers/tools.ts'
 import { type BackupLocation, listLocationChoices, readBackupLocation } from './backup-location.ts'
 import { buildRunBackupJobBlock, findBackupCronJob } from '../stores/backup-job.ts'
+import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
 
 // The runbook's section "The namespace is gone": one sequence that needs no other section. What returns and
 // what is lost was measured with vCluster 0.37.0-rc.1.
@@ -299,7 +300,7 @@ function chooseRestoreBlocks(
 }
 
 function buildFinalChecks(context: RunbookContext): readonly RunbookBlock[] {
-  const items = isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])
+  const items = hasPrivateNodes(context.view.effectiveValues)
     ? [describeRestoredPrivateNodes()]
     : [
         isEffectiveSettingTrue(context, ['sync', 'toHost', 'persistentVolumes', 'enabled'])

@@ -29,6 +29,7 @@ import {
   buildArchiveCheckCommands,
 } from './snapshot-archive.ts'
 import { buildTakeSnapshotBlocks, buildSnapshotExistsCheck, type SnapshotCli } from './snapshot-cli.ts'
+import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
 
 // The runbook's commands to back up and restore with `vcluster snapshot` and `vcluster restore`. They apply
 // to SQLite and embedded etcd, whose data is in the pods of the control plane.
@@ -86,7 +87,7 @@ function getSnapshotCli(context: RunbookContext): SnapshotCli {
  * no syncer.
  */
 function hasSyncerMappingsInSnapshot(context: RunbookContext): boolean {
-  return context.topology.store === 'sqlite' && !isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])
+  return context.topology.store === 'sqlite' && !hasPrivateNodes(context.view.effectiveValues)
 }
 
 /**

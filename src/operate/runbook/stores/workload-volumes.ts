@@ -22,6 +22,7 @@ import {
   syncsNamespaces,
 } from '../runbook-context.ts'
 import { kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../write.ts'
+import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
 
 // The commands that protect the persistent volumes of workloads during a restore.
 //
@@ -54,7 +55,7 @@ const chosenVolumeDeclaration = declarePlaceholderVariable('VOLUME', 'VOLUME')
  * host cluster.
  */
 export function buildRetainVolumesCommands(context: RunbookContext): readonly PrintedCommand[] {
-  if (isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])) return []
+  if (hasPrivateNodes(context.view.effectiveValues)) return []
   // vCluster keeps its Lease in the namespace into which it syncs workloads.
   const workloadNamespace = getSecretAndLeaseNames(context).leaseNamespace
   const syncedClaimSelector = buildManagedBySelector(context.config.release.name)

@@ -9,6 +9,7 @@ import {
   type JsonObject,
   type FormView,
   type Config,
+  hasPrivateNodes,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isK8sDistroSelected, getDottedValue, withDottedValue } from '../../form/conditions.ts'
@@ -173,8 +174,7 @@ function describeAuditLimits(_: Config, { effectiveValues }: FormView): string |
   if (needsUserPolicyFile) sentences.push(t`Save your policy as ${policyFileName} for Install.`)
   sentences.push(describeLogDestination(readApiServerFlag(effectiveValues, logPathFlag)))
   sentences.push(t`Rejected tokens and the real user behind --as are missing.`)
-  const hasPrivateNodes = getDottedValue(effectiveValues, 'privateNodes.enabled') === true
-  if (!hasPrivateNodes) sentences.push(t`kubectl exec, logs and port-forward bypass it.`)
+  if (!hasPrivateNodes(effectiveValues)) sentences.push(t`kubectl exec, logs and port-forward bypass it.`)
   return sentences.join(' ')
 }
 

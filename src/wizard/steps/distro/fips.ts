@@ -12,6 +12,7 @@ import {
   listEditsToLeaveFipsImages,
   type Config,
   type Edit,
+  hasPrivateNodes,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { readDistroId, getDottedValue, withDottedValue } from '../../form/conditions.ts'
@@ -72,7 +73,7 @@ function canOfferFips(config: Config, effectiveValues: JsonObject): boolean {
 
 function usesSharedNodes(config: Config): boolean {
   const hasHostCluster = resolveDeploymentMode(config) === null
-  return hasHostCluster && getDottedValue(config.overrides, 'privateNodes.enabled') !== true
+  return hasHostCluster && !hasPrivateNodes(config.overrides)
 }
 
 /**

@@ -7,6 +7,7 @@ import {
   mergeValuesInOrder,
   isBudgetManifest,
   type Edit,
+  hasPrivateNodes,
 } from '../../../core/index.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
@@ -102,7 +103,7 @@ export function withoutBudgetManifest(values: JsonObject, app: DisruptionBudgetC
  */
 export function withDnsDisruptionBudget(values: JsonObject, chartMinor: string): JsonObject {
   const hasSeveralPods = Number(getDottedValue(values, 'controlPlane.coredns.deployment.replicas')) > 1
-  const isOnHost = getDottedValue(values, 'privateNodes.enabled') !== true
+  const isOnHost = !hasPrivateNodes(values)
   const shouldAddBudget = hasSeveralPods && isOnHost && isMinorAtLeast(chartMinor, '0.22')
   return shouldAddBudget ? withBudgetManifest(values, 'coredns') : values
 }

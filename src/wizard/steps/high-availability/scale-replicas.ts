@@ -1,4 +1,4 @@
-import { applyPatch, type JsonObject, type Config } from '../../../core/index.ts'
+import { applyPatch, type JsonObject, type Config, hasPrivateNodes } from '../../../core/index.ts'
 import { type ActionEnvironment, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import {
   nodeSpreadQuestions,
@@ -6,7 +6,7 @@ import {
   countComponentReplicas,
   getReplicasPath,
 } from '../../form/pod-components.ts'
-import { hasDnsPods, buildSetOrUnsetEdit, hasEtcdPods, getDottedValue } from '../../form/conditions.ts'
+import { hasDnsPods, buildSetOrUnsetEdit, hasEtcdPods } from '../../form/conditions.ts'
 import type { FormState } from '../../form/step.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import { withoutPresetSpreadRules, withPresetValues } from './component-preset.ts'
@@ -75,7 +75,7 @@ function countControlPlaneReplicas(state: FormState, toleratedFailures: number):
 
 function isControlPlaneAloneOnHost({ config, view }: FormState): boolean {
   // With private nodes, CoreDNS runs on those nodes, and not on the host cluster.
-  const usesPrivateNodes = getDottedValue(view.effectiveValues, 'privateNodes.enabled') === true
+  const usesPrivateNodes = hasPrivateNodes(view.effectiveValues)
   const hasDnsPodsOnHost = hasDnsPods(config, view) && !usesPrivateNodes
   return !hasEtcdPods(config, view) && !hasDnsPodsOnHost
 }

@@ -18,7 +18,7 @@ const readQuantity = ({ view }: ConfigWithView, path: Path): string =>
   toNonEmptyTextOr(getAtPath(view.effectiveValues, path), '')
 
 export const describeEstimate = (): string =>
-  t`Memory is estimated from one run with ordinary pods; CPU is not estimated. Add 0.6Gi for every 100 large CRDs.`
+  t`Memory is estimated from one run with ordinary pods; CPU is not estimated. Add ${measuredMemory.controlPlane.per100Crds} for every 100 large CRDs.`
 
 export function describeSize(state: ConfigWithView): string | null {
   const size = readSize(state)

@@ -1,4 +1,4 @@
-import { computeFootprint, computeQuorum } from '../../../core/index.ts'
+import { computeFootprint, computeQuorum, bytesPerGibibyte } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { countComponentReplicas } from '../../form/pod-components.ts'
 import { always, hasDnsPods, hasEtcdPods, whenSettingIsTrue, getDottedValue } from '../../form/conditions.ts'
@@ -112,15 +112,13 @@ const defineResourceRow = (id: string, title: string, path: string, when: Config
 
 const roundToHundredths = (amount: number): number => Math.round(amount * 100) / 100
 
-const bytesPerGi = 2 ** 30
-
 const resourcesSection: CollapsibleSection = {
   title: 'CPU and memory',
   summarise: (_, { manifests, effectiveValues }) => {
     const { cpu, memory } = computeFootprint(manifests, effectiveValues)
     return manifests.length === 0
       ? ''
-      : t`${roundToHundredths(cpu)} CPU and ${roundToHundredths(memory / bytesPerGi)} Gi requested`
+      : t`${roundToHundredths(cpu)} CPU and ${roundToHundredths(memory / bytesPerGibibyte)} Gi requested`
   },
   table: {
     rowTitle: 'Component',

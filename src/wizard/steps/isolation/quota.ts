@@ -7,6 +7,7 @@ import {
   suggestNodePortQuota,
   quantityToNumber,
   setAtPath,
+  bytesPerGibibyte,
 } from '../../../core/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import type { Lens, ConfigWithView } from '../../form/step.ts'
@@ -41,8 +42,6 @@ export const defaultQuota = {
 } as const
 
 export type QuotaKey = keyof typeof defaultQuota
-
-const bytesPerGi = 2 ** 30
 
 const limitKeyByRequestKey: ReadonlyMap<QuotaKey, QuotaKey> = new Map([
   ['requests.cpu', 'limits.cpu'],
@@ -211,7 +210,7 @@ function isLimitBelowRequest(limit: Json | undefined, request: Json | undefined)
 /** Rounds up to a whole number, or to whole Gi for memory and storage. */
 function formatAmount(key: QuotaKey, amount: number): Json {
   const isInBytes = typeof defaultQuota[key] === 'string'
-  return isInBytes ? `${Math.ceil(amount / bytesPerGi)}Gi` : Math.ceil(amount)
+  return isInBytes ? `${Math.ceil(amount / bytesPerGibibyte)}Gi` : Math.ceil(amount)
 }
 
 function isQuotaKey(key: string): key is QuotaKey {

@@ -5,6 +5,7 @@ import {
   type FormView,
   type Config,
   describePrivilegedLevel,
+  bytesPerGibibyte,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import {
@@ -74,7 +75,6 @@ const defineQuotaField = (key: QuotaKey, title: string, format: 'quantity' | 'na
   },
 })
 
-const bytesPerGi = 2 ** 30
 const roundToTenths = (value: number): number => Math.round(value * 10) / 10
 
 const quotaRow: FormRow = {
@@ -89,7 +89,7 @@ const quotaRow: FormRow = {
     if (!hasQuota(config, view) || view.manifests.length === 0) return null
     const controlPlaneUsage = computeOwnQuotaUsage({ config, view })
     const cpu = roundToTenths(controlPlaneUsage.get('requests.cpu') ?? 0)
-    const memory = roundToTenths((controlPlaneUsage.get('requests.memory') ?? 0) / bytesPerGi)
+    const memory = roundToTenths((controlPlaneUsage.get('requests.memory') ?? 0) / bytesPerGibibyte)
     const podCount = controlPlaneUsage.get('count/pods') ?? 0
     const usageText = t`The control plane uses ${cpu} CPU, ${memory} Gi and ${podCount} pods of this quota.`
     return [usageText, describeSmallerQuota({ config, view })].filter(Boolean).join(' ')

@@ -17,6 +17,7 @@ import {
   removeFileHeader,
   type ConfigPatch,
   type Config,
+  bytesPerGibibyte,
 } from '../../../core/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { mergeValuesThreeWay } from '../../set-ups/merge.ts'
@@ -113,8 +114,6 @@ export function isPresetEdited(config: Config, { defaults }: Catalog): boolean {
   return !isSameJson(minimiseOverrides(defaults, presetValues), minimiseOverrides(defaults, currentValues))
 }
 
-const bytesPerGi = 2 ** 30
-
 /**
  * Returns the size that the user has given the data volume, or null if the user has set none. This size stays
  * when the preset changes.
@@ -125,7 +124,7 @@ export function getCustomVolumeSizeGi(config: Config): number | null {
   const presetSize = getDottedValue(getPresetBaseline(config), sizePath)
   if (size === presetSize) return null
   const bytes = quantityToNumber(size)
-  return bytes === null ? null : Math.round(bytes / bytesPerGi)
+  return bytes === null ? null : Math.round(bytes / bytesPerGibibyte)
 }
 
 /**

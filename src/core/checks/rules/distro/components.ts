@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
-import { valuePaths } from '../../../cluster/topology/paths.ts'
+import { valuePaths, hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 import { type Path, type JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -141,7 +141,7 @@ export const componentRules: readonly Rule[] = [
       const { values } = context
       const causePath = findSettingThatNeedsNodes(context)
       if (!causePath) return []
-      if (read.isTrue(values, nodeSyncPath) || read.isTrue(values, ['privateNodes', 'enabled'])) return []
+      if (read.isTrue(values, nodeSyncPath) || hasPrivateNodes(values)) return []
       return [
         {
           paths: [nodeSyncPath, causePath],
@@ -174,7 +174,7 @@ export const componentRules: readonly Rule[] = [
     check(context) {
       const { values } = context
       if (read.list(values, schedulerArgsPath).length === 0 || isAnySchedulerSettingOn(context)) return []
-      if (read.isTrue(values, ['privateNodes', 'enabled'])) return []
+      if (hasPrivateNodes(values)) return []
       return [
         {
           paths: [schedulerArgsPath],

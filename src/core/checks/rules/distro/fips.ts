@@ -9,7 +9,7 @@ import {
   controlPlaneImageRepositoryPath,
   usesFips,
 } from '../../../cluster/topology/images/fips.ts'
-import { valuePaths } from '../../../cluster/topology/paths.ts'
+import { valuePaths, hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -121,7 +121,7 @@ function hasHostCluster({ deploymentMode }: RuleContext): boolean {
 
 /** Checks whether the virtual cluster has nodes of its own, instead of sharing those of a host cluster. */
 function hasOwnNodes(context: RuleContext): boolean {
-  return !hasHostCluster(context) || read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))
+  return !hasHostCluster(context) || hasPrivateNodes(context.values)
 }
 
 /**

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
-import { valuePaths } from '../../../cluster/topology/paths.ts'
+import { valuePaths, hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 import { hasDigest } from '../../../text/formats/formats.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
@@ -214,8 +214,7 @@ function mayTagExist(context: RuleContext, imagePath: Path, tag: string): boolea
  * in a digest.
  */
 function isBrokenByFullSuffix({ values }: RuleContext, tag: string): boolean {
-  const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
-  return hasPrivateNodes && (tag.endsWith('-full') || hasDigest(tag))
+  return hasPrivateNodes(values) && (tag.endsWith('-full') || hasDigest(tag))
 }
 
 /** Matches `v1.31.1`. */

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { valuePaths } from '../../../cluster/topology/paths.ts'
+import { valuePaths, hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -12,7 +12,6 @@ import {
   listInitManifests,
   mayCreateObject,
 } from '../manifests/parse-init-manifests.ts'
-import { hasPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
 
 // These rules check CoreDNS, the DNS server of the virtual cluster. It runs in its own pods, or "embedded" in
 // the control plane. Its configuration file is the Corefile.

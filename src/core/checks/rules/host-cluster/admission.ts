@@ -8,6 +8,7 @@ import { addRestrictedLevelAdvice, findWorkloadsRejectedByLevel } from './reject
 import { formatExcludeCommand, listSafeguardChecks } from '../../../cluster/needs/aks-safeguards.ts'
 import { isAksAutomatic } from '../../../cluster/host/host-cluster.ts'
 import { buildExampleNode } from './host-nodes.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // Some platforms, such as Talos and RKE2, enforce a Pod Security level in all namespaces, without a label
 // that would show it. These rules warn if such a cluster-wide policy may reject the pods of the chart.
@@ -138,8 +139,7 @@ function listBaselineFaults(context: RuleContext): readonly string[] {
 /** Reports that the virtual cluster accepts pods of tenants which Talos then rejects in the host cluster. */
 function checkTenantPodsOnTalos({ values }: RuleContext): readonly RawFinding[] {
   const hasLevelForTenants = read.string(values, tenantSecurityLevelPath) !== ''
-  const hasPrivateNodes = read.isTrue(values, ['privateNodes', 'enabled'])
-  if (hasLevelForTenants || hasPrivateNodes) return []
+  if (hasLevelForTenants || hasPrivateNodes(values)) return []
   const finding = reportAtPlatformField(
     t`Talos enforces "baseline": the control plane passes, but workloads with hostPath, host network or privileges are rejected.`,
   )

@@ -4,6 +4,7 @@ import { enforcementCheckId } from '../../../cluster/needs/enforcement.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // Network policies only work if the network plugin (CNI) of the host cluster enforces them. This rule reminds
 // the user of that, and warns on platforms that ignore them by default.
@@ -39,9 +40,8 @@ export const networkEnforcementRule: Rule = {
 
     // With private nodes, the policies do not isolate tenants anyway. So the finding stays an `info` on every
     // platform.
-    const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
     const formatPlatformWarning = warningsByPlatform[cluster.platform ?? 'other']
-    if (formatPlatformWarning && !hasPrivateNodes) {
+    if (formatPlatformWarning && !hasPrivateNodes(values)) {
       return [{ ...finding, message: formatPlatformWarning(), severity: 'warning' }]
     }
     const message = t`The network plugin of the host cluster must support network policies.`

@@ -15,6 +15,7 @@ import {
 } from './egress.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 import { appendFixedInVersions } from '../../engine/wording.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // These rules report traffic that the network policies of the chart block: to the API, to the DNS of
 // OpenShift, and to private networks.
@@ -134,7 +135,7 @@ export const networkPolicyRules: readonly Rule[] = [
     why: 'They do not run on the host cluster, so the chart creates only the policies for the control plane and for snapshots.',
     docs: [networkPolicyTemplateSource],
     check(context) {
-      if (!hasNetworkPolicies(context) || !read.isTrue(context.values, privateNodesEnabledPath)) return []
+      if (!hasNetworkPolicies(context) || !hasPrivateNodes(context.values)) return []
       const message = t`These network policies apply only on the host cluster, so they do not isolate pods on private nodes.`
       return [{ paths: [networkPolicyEnabledPath, privateNodesEnabledPath], message }]
     },

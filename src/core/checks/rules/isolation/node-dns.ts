@@ -16,6 +16,7 @@ import {
   firstMinorWithPolicySections,
 } from './egress.ts'
 import type { RawFinding, RuleContext } from '../../engine/rule.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // The network policies of the chart allow DNS only to the kube-dns pods, but EKS, GKE and AKS may answer
 // queries on the node instead. This file checks whether the control plane and the workloads of tenants (the
@@ -83,7 +84,7 @@ function doWorkloadsNeedDnsRule(context: RuleContext): boolean {
   // Charts before the version with a policy section for each side let workloads use port 53 anywhere.
   if (context.chartMinor < firstMinorWithPolicySections) return false
   // The policies do not apply to workloads on private nodes.
-  if (read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))) return false
+  if (hasPrivateNodes(context.values)) return false
   // The resolvers of GKE and AKS have link-local addresses, which public egress may include already.
   const { platform } = context.cluster
   const hasLinkLocalResolver = platform === 'gke' || platform === 'aks'

@@ -10,6 +10,7 @@ import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { toShortText } from '../../engine/wording.ts'
 import { computeQuotaOverhead, countFittingTenantPods, formatQuotaAmount } from './quota-overhead.ts'
 import { findQuotaOutageScope } from './quota-outage.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // The chart's ResourceQuota also counts the virtual cluster itself: the pods, Secrets and other objects of
 // the control plane. These rules report a quota that is too small for this overhead, or that leaves nothing
@@ -99,8 +100,8 @@ export const quotaWithoutRoomRule: Rule = {
   why: 'The control plane, etcd and CoreDNS count against the quota. Kubernetes rejects a pod of a tenant that does not fit into the rest.',
   docs: ['loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36.1'],
   check(context) {
-    const hasPrivateNodes = read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))
-    if (!isPolicyRendered(context, policyEnabledPaths.resourceQuota) || hasPrivateNodes) return []
+    if (!isPolicyRendered(context, policyEnabledPaths.resourceQuota) || hasPrivateNodes(context.values))
+      return []
     const quota = read.object(context.values, quotaPath)
     return Object.entries(quota).flatMap(([key, quantity]) => checkTenantPodFits(context, key, quantity))
   },

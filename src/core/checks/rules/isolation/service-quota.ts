@@ -13,6 +13,7 @@ import type { Fix, RawFinding, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { detectLoadBalancerPlatform } from '../access/load-balancer-settings.ts'
 import { readQuotaInUserFile } from './quota-overhead.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // These functions check that the chart's ResourceQuota allows enough load balancers and node ports. The
 // Service of the control plane ("the API") uses some of them, and the rest is left for the Services of
@@ -83,7 +84,7 @@ export function checkNodePortsForTenantBalancers(context: RuleContext): readonly
   if (!(loadBalancersKey in userQuota)) return []
   // With private nodes, the Services of tenants are not synced to the host cluster, so the quota does not
   // count them.
-  if (read.isTrue(values, splitDottedPath('privateNodes.enabled'))) return []
+  if (hasPrivateNodes(values)) return []
   const allowedBalancerCount = readAllowedCount(context, loadBalancersPath)
   const allowedPortCount = readAllowedCount(context, nodePortsPath)
   if (allowedBalancerCount === null || allowedPortCount === null) return []

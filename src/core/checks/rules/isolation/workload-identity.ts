@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { gkeIdentityEgress, eksPodIdentityEgress } from '../../../chart/facts/cloud-networks.ts'
 import { doesAccountHaveGkeIdentity, mayUseCloudIdentity } from '../../../cluster/topology/cloud-use.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { splitDottedPath, read } from '../../../text/values/tree.ts'
+import { splitDottedPath } from '../../../text/values/tree.ts'
 import {
   allowsEgressToRange,
   buildAllowEgressFix,
@@ -12,6 +12,7 @@ import {
   readEgressRules,
 } from './egress.ts'
 import type { RawFinding, RuleContext } from '../../engine/rule.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // On GKE and EKS, pods get their cloud credentials from an agent at a link-local address of the node. This
 // file checks whether the network policy of the chart lets the workloads of tenants reach that agent.
@@ -54,8 +55,7 @@ const eksPodIdentityAgent: IdentityAgent = {
 /** The caller has already checked that the network policies of the chart are active. */
 export function checkWorkloadsReachIdentityAgent(context: RuleContext): readonly RawFinding[] {
   const { values, chartMinor } = context
-  const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
-  if (hasPrivateNodes || !mayUseCloudIdentity(values)) return []
+  if (hasPrivateNodes(values) || !mayUseCloudIdentity(values)) return []
   const agent = findIdentityAgent(context)
   if (!agent || canWorkloadsReachAgent(context, agent)) return []
 

@@ -1,12 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
-import { valuePaths } from '../../../cluster/topology/paths.ts'
+import { valuePaths, hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling/scheduling.ts'
 import { type Path, type JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { hasPrivateNodes } from '../workloads/skip-with-private-nodes.ts'
 import { isReadInNamespace } from '../../../cluster/topology/resources/read-namespaces.ts'
 
 // These rules check the priority classes of the control plane, etcd and CoreDNS. A class must exist on the

@@ -3,10 +3,11 @@ import { findChartSetting } from '../../../chart/catalog/fields.ts'
 import { movedSettings } from '../../../chart/catalog/moved-settings.ts'
 import { findK3sDatastorePath } from '../../../cluster/topology/topology.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { splitDottedPath, read, formatPath, getAtPath } from '../../../text/values/tree.ts'
+import { splitDottedPath, formatPath, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // These rules report settings that still work, but that should be replaced: those that the chart marks as
 // deprecated, and a backing store that is configured through k3s.
@@ -117,7 +118,6 @@ function reportDeprecatedSetting(path: Path, overrides: JsonObject): RawFinding 
 function findReplacement(path: Path, overrides: JsonObject): string | undefined {
   const dottedPath = path.join('.')
   // Only private nodes read networking.serviceCIDR. Source: pkg/util/servicecidr/servicecidr.go at v0.36.1.
-  const isReplacementIgnored =
-    dottedPath === 'serviceCIDR' && !read.isTrue(overrides, ['privateNodes', 'enabled'])
+  const isReplacementIgnored = dottedPath === 'serviceCIDR' && !hasPrivateNodes(overrides)
   return isReplacementIgnored ? undefined : replacementsByDottedPath[dottedPath]
 }

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { valuePaths } from '../../../cluster/topology/paths.ts'
+import { valuePaths, hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -108,8 +108,7 @@ export const openshiftUserIdRule: Rule = {
 function checkEksDnsPort({ values, cluster }: RuleContext): readonly RawFinding[] {
   if (cluster.platform !== 'eks') return []
   const isCorednsDisabled = read.switchAsString(values, [...valuePaths.coredns, 'enabled']) === 'false'
-  const hasPrivateNodes = read.isTrue(values, ['privateNodes', 'enabled'])
-  if (isCorednsDisabled || hasPrivateNodes || hasOtherDnsPort(values)) return []
+  if (isCorednsDisabled || hasPrivateNodes(values) || hasOtherDnsPort(values)) return []
   const message = t`The security groups of your nodes must allow port 1053 (UDP and TCP) between them.`
   // No setting causes this finding, so it is shown at the form field for the platform.
   return [{ paths: [], configField: 'cluster.platform', message }]

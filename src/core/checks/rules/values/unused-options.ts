@@ -1,12 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { formatPath, getAtPath, isPathPrefix, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { formatPath, getAtPath, isPathPrefix, splitDottedPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { type SwitchedSection, getSwitchPath } from '../../engine/switched-sections.ts'
 import { listDisabledSections } from './disabled-sections.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // Many sections of the values have a switch (`enabled`), and their other settings do nothing while it is off.
 // These rules report settings that the user changed in such a section without turning it on.
@@ -96,11 +97,10 @@ export const otherDistroSettingsRule: Rule = {
 const ignoredByPrivateNodesPattern = /^(?:sync|policies|sleepMode)\b/
 
 function checkDisabledSections(context: RuleContext): readonly RawFinding[] {
-  const hasPrivateNodes = read.isTrue(context.values, ['privateNodes', 'enabled'])
   const findings: RawFinding[] = []
   for (const { section, unusedPaths } of listDisabledSections(context, 'options-without-switch')) {
     // Another rule reports the settings that private nodes ignore.
-    if (hasPrivateNodes && ignoredByPrivateNodesPattern.test(section.dottedPath)) continue
+    if (hasPrivateNodes(context.values) && ignoredByPrivateNodesPattern.test(section.dottedPath)) continue
     const removablePaths = unusedPaths.map((path) => chooseRemovablePath(section, path))
     const [firstPath] = removablePaths
     if (!firstPath) continue

@@ -6,6 +6,7 @@ import { containsIpRange } from '../../../text/formats/ip.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // With private nodes, a virtual cluster has its own worker machines, and so its own network. These rules
 // check the IP ranges of that network, and the settings of the network plugin Kube-OVN.
@@ -60,7 +61,7 @@ export const kubeOvnSetupRule: Rule = {
   examples: {
     bad: [
       kubeOvnExample({}),
-      kubeOvnExample(requiredKubeOvnSettings, { hasPrivateNodes: false }),
+      kubeOvnExample(requiredKubeOvnSettings, { isPrivate: false }),
       kubeOvnExample({ ...requiredKubeOvnSettings, podRoutes: { enabled: true } }),
     ],
     good: [kubeOvnExample(requiredKubeOvnSettings), {}],
@@ -68,7 +69,7 @@ export const kubeOvnSetupRule: Rule = {
 }
 
 function checkRangeOverlap({ values }: RuleContext): readonly RawFinding[] {
-  if (!read.isTrue(values, privateNodesEnabledPath)) return []
+  if (!hasPrivateNodes(values)) return []
   const podRange = read.string(values, podCidrPath)
   const serviceRange = read.string(values, serviceCidrPath)
   if (!ipv4RangePattern.test(podRange) || !ipv4RangePattern.test(serviceRange)) return []
@@ -91,7 +92,7 @@ function checkRangeOverlap({ values }: RuleContext): readonly RawFinding[] {
 function checkKubeOvn({ values }: RuleContext): readonly RawFinding[] {
   const kubeOvnEnabledPath = [...kubeOvnPath, 'enabled']
   if (!read.isTrue(values, kubeOvnEnabledPath)) return []
-  if (!read.isTrue(values, privateNodesEnabledPath)) {
+  if (!hasPrivateNodes(values)) {
     const message = t`Kube-OVN works with private nodes only.`
     return [{ paths: [kubeOvnEnabledPath, privateNodesEnabledPath], message }]
   }
@@ -109,8 +110,8 @@ function networkingExample(networking: JsonObject): RuleExample {
   return { overrides: { privateNodes: { enabled: true }, networking } }
 }
 
-function kubeOvnExample(settings: JsonObject, { hasPrivateNodes = true } = {}): RuleExample {
+function kubeOvnExample(settings: JsonObject, { isPrivate = true } = {}): RuleExample {
   const controlPlane = { advanced: { cloudControllerManager: { kubeOvn: { enabled: true, ...settings } } } }
-  const otherSections: JsonObject = hasPrivateNodes ? { privateNodes: { enabled: true } } : {}
+  const otherSections: JsonObject = isPrivate ? { privateNodes: { enabled: true } } : {}
   return { chart: '0.37', ...ruleExample.controlPlane(controlPlane, otherSections) }
 }

@@ -4,6 +4,7 @@ import { findDuplicateIndexes } from '../../../text/values/group-by.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import type { RuleExample, Rule, RawFinding } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // `privateNodes.autoNodes` describes pools of worker machines that a provider creates for a virtual cluster.
 // This rule reports providers and pools that the control plane rejects at startup.
@@ -16,7 +17,6 @@ interface Pool {
   readonly settings: Json
 }
 
-const privateNodesEnabledPath = splitDottedPath('privateNodes.enabled')
 const autoNodesPath = splitDottedPath('privateNodes.autoNodes')
 const poolKinds = ['static', 'dynamic']
 /** The empty string stands for a term without an operator, which is valid. */
@@ -35,7 +35,7 @@ export const autoNodesRule: Rule = {
   why: 'Each group needs a unique provider, and each pool a unique name. Otherwise the control plane exits at startup.',
   docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
   check({ values }) {
-    if (!read.isTrue(values, privateNodesEnabledPath)) return []
+    if (!hasPrivateNodes(values)) return []
     return [...checkProviders(values), ...checkPools(values)]
   },
   examples: {

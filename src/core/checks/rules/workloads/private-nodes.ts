@@ -6,7 +6,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Severity } from '../../../cluster/topology/severity.ts'
-import { hasPrivateNodes } from './skip-with-private-nodes.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // With private nodes, a virtual cluster has its own worker machines instead of running its pods on the host
 // cluster. These rules report the settings that do not work with them, and check that the nodes can reach the

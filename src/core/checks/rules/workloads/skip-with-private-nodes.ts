@@ -1,10 +1,5 @@
-import type { JsonObject } from '../../../text/json.ts'
-import { read } from '../../../text/values/tree.ts'
 import type { Rule } from '../../engine/rule.ts'
-
-export function hasPrivateNodes(values: JsonObject): boolean {
-  return read.isTrue(values, ['privateNodes', 'enabled'])
-}
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 /**
  * Wraps a rule so that it reports nothing if the virtual cluster has private nodes, which are its own worker

@@ -8,6 +8,7 @@ import { listUserChangedPaths } from '../changed-settings.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
 import type { EffectId } from '../effect-kinds.ts'
 import { findReleaseObjects, type RenderedRelease } from '../rendered-release.ts'
+import { hasPrivateNodes } from '../../topology/paths.ts'
 
 // Helm creates a quota before it restarts the control plane. If the workloads already use that quota up, the
 // old pod stops and no new one is created. Measured with Kubernetes 1.34: 20 pods allowed, 25 running.
@@ -34,7 +35,7 @@ export function addNewQuotaEffects(
   to: RenderedRelease,
   restartEffects: readonly ChangeEffect[],
 ): readonly ChangeEffect[] {
-  const hasWorkloadsOnHost = !read.isTrue(to.effectiveValues, ['privateNodes', 'enabled'])
+  const hasWorkloadsOnHost = !hasPrivateNodes(to.effectiveValues)
   if (!hasWorkloadsOnHost || !restartEffects.some(({ name }) => restartIds.has(name))) return restartEffects
   const namespace = read.scalarAsString(findReleaseObjects(to).controlPlane?.object, [
     'metadata',

@@ -11,6 +11,7 @@ import {
   readReleaseValue,
 } from '../rendered-release.ts'
 import { listTenantEffects } from './tenants.ts'
+import { hasPrivateNodes } from '../../topology/paths.ts'
 
 // Lists what changed settings for nodes, networking and syncing do to a running virtual cluster.
 
@@ -54,7 +55,7 @@ export function listSettingEffects(
     listInstallTimeEffects(runningRelease, newRelease, section),
   )
   // Private nodes can be chosen only at the first deployment. Source: vcluster-docs high-availability.mdx.
-  if (hasPrivateNodes(runningRelease) !== hasPrivateNodes(newRelease)) {
+  if (hasPrivateNodes(runningRelease.effectiveValues) !== hasPrivateNodes(newRelease.effectiveValues)) {
     effects.push(createEffect('node-mode-fixed', [splitDottedPath('privateNodes.enabled')]))
   }
   effects.push(
@@ -63,17 +64,13 @@ export function listSettingEffects(
   )
   // With private nodes, the workloads do not run on the host cluster. So it does not matter what is synced,
   // or which resources of the host cluster the tenants may use.
-  if (!hasPrivateNodes(newRelease)) {
+  if (!hasPrivateNodes(newRelease.effectiveValues)) {
     effects.push(
       ...listSyncEffects(runningRelease, newRelease),
       ...listTenantEffects(runningRelease, newRelease),
     )
   }
   return effects
-}
-
-function hasPrivateNodes(release: RenderedRelease): boolean {
-  return readReleaseValue(release, 'privateNodes.enabled') === true
 }
 
 function listInstallTimeEffects(

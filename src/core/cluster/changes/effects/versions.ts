@@ -8,6 +8,7 @@ import {
   readReleaseValue,
 } from '../rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
+import { hasPrivateNodes } from '../../topology/paths.ts'
 
 // Lists what happens to a running virtual cluster when the version of its chart, Kubernetes, etcd or CoreDNS
 // changes. `oldRelease` is the release that runs now.
@@ -82,7 +83,7 @@ function listKubernetesVersionEffects(
  * deploy/worker-nodes/private-nodes/manage.mdx.
  */
 function listPrivateNodeUpgradeEffects(newRelease: RenderedRelease): readonly ChangeEffect[] {
-  if (readReleaseValue(newRelease, 'privateNodes.enabled') !== true) return []
+  if (!hasPrivateNodes(newRelease.effectiveValues)) return []
   const doNodesKeepOldVersion = readReleaseValue(newRelease, 'privateNodes.autoUpgrade.enabled') === false
   return [createEffect(doNodesKeepOldVersion ? 'nodes-stay' : 'nodes-upgraded')]
 }

@@ -4,8 +4,7 @@ import type { JsonObject, Path } from '../../../text/json.ts'
 import { bytesPerMebibyte } from '../../../text/formats/quantity.ts'
 import { getLanguageId } from '../../../../i18n/index.ts'
 import { measuredMemory } from '../../../chart/facts/memory-by-pods.ts'
-import { read } from '../../../text/values/tree.ts'
-import { valuePaths } from '../paths.ts'
+import { valuePaths, hasPrivateNodes } from '../paths.ts'
 
 export type PodEstimate = number | 'below-idle' | 'beyond-measured'
 
@@ -35,7 +34,7 @@ export function estimateMemory({
   topology,
   deploymentMode,
 }: EstimateInput): readonly MemoryEstimate[] {
-  if (deploymentMode || read.isTrue(values, ['privateNodes', 'enabled'])) return []
+  if (deploymentMode || hasPrivateNodes(values)) return []
   const { controlPlane, etcd } = measuredMemory
   // These two stores were not measured. They are assumed to need as much as deployed etcd.
   const containsStore = topology.store === 'sqlite' || topology.store === 'embedded-etcd'

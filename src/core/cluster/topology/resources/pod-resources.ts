@@ -10,6 +10,7 @@ import {
   type ContainerResources,
   type LimitRangeAmounts,
   type PodResources,
+  fillInResources,
 } from '../../../text/kubernetes/pod-usage.ts'
 import { read } from '../../../text/values/tree.ts'
 import { containerResourceNames } from './resources.ts'
@@ -37,18 +38,14 @@ export function addDefaultResources<Pod extends PodContainers>(
 ): Pod {
   if (limitRanges.length === 0) return pod
   const { defaults } = mergeLimitRangeDefaults(limitRanges)
+  const amounts = {
+    limits: formatAmounts(defaults.default),
+    requests: formatAmounts(defaults.defaultRequest),
+  }
   const addDefaults = (container: JsonObject): JsonObject => {
     const resources = read.object(container, ['resources'])
-    const limits = read.object(resources, ['limits'])
-    const requests = {
-      ...formatAmounts(defaults.defaultRequest),
-      ...limits,
-      ...read.object(resources, ['requests']),
-    }
-    return {
-      ...container,
-      resources: { ...resources, limits: { ...formatAmounts(defaults.default), ...limits }, requests },
-    }
+    const own = { limits: read.object(resources, ['limits']), requests: read.object(resources, ['requests']) }
+    return { ...container, resources: { ...resources, ...fillInResources(own, amounts) } }
   }
   return {
     ...pod,

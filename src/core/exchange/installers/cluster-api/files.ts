@@ -1,7 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatInlineCommand } from '../../../text/shell/command.ts'
-import { getAtPath } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { toYamlFileName } from '../../../tool-names.ts'
 import { publicChartSource } from '../shared/commands.ts'
@@ -13,6 +12,7 @@ import {
 } from '../shared/target.ts'
 import { buildDownloadValues, ensureNonEmptyValues } from '../shared/download-values.ts'
 import { listInstallWarnings } from '../shared/install-warnings.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // Builds the objects with which Cluster API installs a virtual cluster: a Namespace, a Cluster, and a
 // VCluster of the provider loft-sh/cluster-api-provider-vcluster. Since version 0.2.0, the provider supports
@@ -74,8 +74,7 @@ function listProviderNotes({ view }: DownloadInput): readonly string[] {
     t`Requires version 0.2.0 or later of the provider: ${initCommand}. It installs into the cluster in which it runs.`,
     t`kubectl warns that cluster.x-k8s.io/v1beta1 is deprecated, but provider 0.2 supports no other version. Cluster API may remove it in 2027: check for a new provider release before you upgrade Cluster API.`,
   ]
-  const hasPrivateNodes = getAtPath(view.minimalOverrides, ['privateNodes', 'enabled']) === true
-  if (hasPrivateNodes) {
+  if (hasPrivateNodes(view.minimalOverrides)) {
     notes.push(
       t`This VCluster includes no machines: join private nodes as without Cluster API. Machines require provider 0.3, a pre-release with its own kinds.`,
     )

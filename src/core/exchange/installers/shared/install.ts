@@ -21,6 +21,7 @@ import { type InstallStep, createInstallStep } from './install-step.ts'
 import { buildHostlessInstallSteps } from './hostless-install.ts'
 import type { DownloadFormat } from './target.ts'
 import { formatEnsureNamespaceCommand } from '../../../text/shell/ensure-namespace.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // Puts together the instructions for installing a virtual cluster from one download format, such as the files
 // for Helm or Flux, or plain manifests. The instructions are a list of steps, each with a title and commands.
@@ -285,8 +286,7 @@ function buildJoinNodesSteps(
   shell: Shell,
 ): readonly InstallStep[] {
   const mustJoinNodesManually =
-    read.isTrue(effectiveValues, ['privateNodes', 'enabled']) &&
-    read.list(effectiveValues, ['privateNodes', 'autoNodes']).length === 0
+    hasPrivateNodes(effectiveValues) && read.list(effectiveValues, ['privateNodes', 'autoNodes']).length === 0
   if (!mustJoinNodesManually || config.release.isUpgrade) return []
   const note = t`Run the printed command as root on each node. Keep it secret: anyone who has it can add a node.`
   return [

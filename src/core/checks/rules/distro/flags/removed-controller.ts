@@ -13,6 +13,7 @@ import {
   readFlagValue,
   locateFlag,
 } from './extra-args.ts'
+import { hasPrivateNodes } from '../../../../cluster/topology/paths.ts'
 
 // The controller manager exits if `--controllers` has an unknown name, even one that it only disables.
 
@@ -69,8 +70,7 @@ function checkRemovedController(context: RuleContext): readonly RawFinding[] {
 
   const canReplaceFlag = context.chartMinor >= firstChartMinorReplacingFlags
   if (canReplaceFlag && ownFlags.length > 0) return []
-  const hasPrivateNodes = read.isTrue(context.values, ['privateNodes', 'enabled'])
-  if (hasPrivateNodes || !hasGeneratedFlags(context, 'controllerManager')) return []
+  if (hasPrivateNodes(context.values) || !hasGeneratedFlags(context, 'controllerManager')) return []
   const finding: RawFinding = {
     paths: [path],
     severity: isInVersionRange(knownReleases, context.catalog.chartVersion) ? 'error' : 'warning',

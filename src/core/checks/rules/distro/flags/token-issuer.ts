@@ -6,6 +6,7 @@ import { editList, fix } from '../../../engine/fixes.ts'
 import type { RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
 import { runsPods } from '../../dns/coredns.ts'
 import { buildExtraArgsPath, hasGeneratedFlags, readComponentFlags, readFlagValue } from './extra-args.ts'
+import { hasPrivateNodes } from '../../../../cluster/topology/paths.ts'
 
 // On shared nodes, vCluster requests each pod's token once, for three fixed audiences. The API server accepts
 // the audiences of `--api-audiences`, or else its issuers.
@@ -43,7 +44,7 @@ function checkTokenIssuer(context: RuleContext): readonly RawFinding[] {
   const flags = readComponentFlags(context, 'apiServer')
   const issuerFlags = flags.filter(({ name }) => name === 'service-account-issuer')
   if (issuerFlags.length === 0 || !hasGeneratedFlags(context, 'apiServer')) return []
-  if (read.isTrue(values, ['privateNodes', 'enabled']) || !runsPods(values)) return []
+  if (hasPrivateNodes(values) || !runsPods(values)) return []
   const issuers = issuerFlags.map(readFlagValue)
   const audiences = flags
     .filter(({ name }) => name === 'api-audiences')
