@@ -69,6 +69,14 @@ const csp: Plugin = {
   },
 }
 
+/** Vite's page for the time of the first bundling names no icon, so browsers ask for the default one. */
+const defaultIcon: Plugin = {
+  name: 'default-icon',
+  configureServer({ middlewares }) {
+    middlewares.use('/favicon.ico', (_request, response) => response.writeHead(204).end())
+  },
+}
+
 export default defineConfig({
   // Relative URLs, so that the site works under any path, such as the repository's name on GitHub Pages.
   base: './',
@@ -80,6 +88,7 @@ export default defineConfig({
     lateScripts,
     listLateChunks,
     csp,
+    defaultIcon,
     notices(['app', 'core', 'editor', 'i18n', 'import', 'operate', 'ui', 'wizard']),
     teamSchema,
     serviceWorker(),

@@ -26,6 +26,7 @@ describe('help and usage', () => {
     [['render', '--colour'], "Unknown option '--colour'"],
     [['values', 'file.yaml'], 'Unexpected argument'],
     [['render', 'a.yaml', 'b.yaml'], 'render takes one file'],
+    [['whatif', 'a.yaml', 'b.yaml'], 'whatif takes one file'],
     [['link', 'a.yaml', '-f', 'b.yaml'], 'link takes one file'],
     [['render', '-o', 'xml'], '"xml"'],
     [['render', '--chart', '0.19'], `0.20 to ${chartMinorsNewestFirst[0]}`],

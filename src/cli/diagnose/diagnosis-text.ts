@@ -153,7 +153,7 @@ function formatSetting(
   const remarksSuffix = remarks.length > 0 ? ` (${remarks.join('; ')})` : ''
 
   const lines = [formatPath(path) + valueSuffix + remarksSuffix]
-  for (const findingTitle of settingInFile.findingTitles) lines.push(`Found by "lint": ${findingTitle}`)
+  for (const title of new Set(settingInFile.findingTitles)) lines.push(`Found by "lint": ${title}`)
   if (settingInFile.fixTitle !== null) lines.push(`Fix of "lint": ${settingInFile.fixTitle}`)
   return formatList(lines)
 }

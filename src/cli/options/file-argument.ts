@@ -1,6 +1,6 @@
 import { UsageError } from '../usage-error.ts'
 
-/** Reads the argument of `render FILE` or `link FILE` as `--file FILE`. */
+/** Reads the argument of a command such as `render FILE` as `--file FILE`. */
 export function addFileArgument<Options extends { readonly file?: readonly string[] | undefined }>(
   commandName: string,
   options: Options,

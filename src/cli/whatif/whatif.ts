@@ -6,10 +6,11 @@ import { loadTeamFile } from '../input/team-file.ts'
 import { whatifOptions } from './options.ts'
 import { formatWhatif } from './report.ts'
 import { printEffectiveTeamSettings } from '../input/team-options.ts'
+import { addFileArgument } from '../options/file-argument.ts'
 
 const usage = `Shows what still works when a pod, node, zone, volume or the host API server fails, for how long, and what to do.
 
-Usage: vcluster-wizard whatif [options]
+Usage: vcluster-wizard whatif [FILE] [options]
        vcluster-wizard whatif --batch < lines > answers`
 
 const details = `Without --nodes, there are as many nodes as the pods need. Placement and times were measured with the scheduler and
@@ -37,7 +38,9 @@ export const whatifCommand = defineCommand({
   usage,
   options: whatifOptions,
   details,
-  run: async (options, io) => {
+  allowPositionals: true,
+  run: async (namedOptions, io, paths) => {
+    const options = addFileArgument('whatif', namedOptions, paths)
     if (options.batch) {
       await runBatch(io, 'whatif')
       return successExitCode

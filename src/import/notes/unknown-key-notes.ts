@@ -1,6 +1,10 @@
 import { t } from '../../i18n/index.ts'
 import { findSimilarName, findChartSetting } from '../../core/chart/catalog/fields.ts'
-import type { KnownSettingsTree, Lifetime } from '../../core/chart/catalog/lifetimes.ts'
+import {
+  type KnownSettingsTree,
+  type Lifetime,
+  settingRemovedInPatch,
+} from '../../core/chart/catalog/lifetimes.ts'
 import { compareMinors, formatChartVersion } from '../../core/text/formats/minor.ts'
 import type { Json, JsonObject, Path } from '../../core/text/json.ts'
 import { formatPath, getAtPath } from '../../core/text/values/tree.ts'
@@ -86,6 +90,9 @@ function findLifetime(key: SettingKey): Lifetime | undefined {
 }
 
 function explainUnknownKey(key: SettingKey, value: Json, chart: TargetChart): string {
+  const { path, removedInVersions } = settingRemovedInPatch
+  if (formatPath(key.path) === path)
+    return t`Charts ${removedInVersions[0]} and ${removedInVersions[1]} removed this setting.`
   const { minor } = chart
   const setting = key.settingInAnyMinor
   const lifetime = findLifetime(key)

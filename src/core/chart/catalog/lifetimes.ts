@@ -14,6 +14,9 @@ const undocumentedSettings: Readonly<Record<string, readonly string[]>> = {
   'external.platform.autoSnapshot': ['0.20', '0.31'],
 }
 
+// Its lifetime ends within a minor version, so the tree lacks it.
+export { settingRemovedInPatch } from '../facts/patch-settings.ts'
+
 /** The minor versions that have a setting. `last` is null if the newest one still has it. */
 export interface Lifetime {
   readonly first: string

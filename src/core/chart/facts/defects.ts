@@ -90,6 +90,32 @@ export const defects = {
         readSetting('sync.fromHost.runtimeClasses.enabled') === true && lacksRuntimeClassRights(readSetting),
     },
   },
+  'default-class-on-host': {
+    since: '0.21.0',
+    fixedIn: ['0.21.2'],
+    source: 'issue 2295',
+    warning: {
+      title:
+        'With this release, the default storage class of a tenant also becomes a default on the host cluster',
+      workaround: 'Use a later patch release.',
+      path: 'sync.toHost.storageClasses.enabled',
+      isTriggered: (readSetting) => readSetting('sync.toHost.storageClasses.enabled') === true,
+    },
+  },
+  'volume-class-mismatch': {
+    since: '0.21.0',
+    fixedIn: ['0.21.5', '0.22.2'],
+    source: 'issue 2384',
+    warning: {
+      title:
+        'This release renames the storage class of a claim, but not that of a volume made by a tenant, so they never bind',
+      workaround: 'Use a later patch release.',
+      path: 'sync.toHost.persistentVolumes.enabled',
+      isTriggered: (readSetting) =>
+        readSetting('sync.toHost.persistentVolumes.enabled') === true &&
+        readSetting('sync.toHost.storageClasses.enabled') !== true,
+    },
+  },
   'platform-key-binding': {
     fixedIn: ['0.23.3', '0.24.2'],
     source: 'pull request 2766',

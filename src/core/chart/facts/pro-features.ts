@@ -25,8 +25,9 @@ export interface ProFeature {
   readonly firstChartMinor: number
   readonly lastChartMinor: number
   readonly tier: LicenceTier
-  /** If this is true, the open-source image exits at startup when the feature is enabled. */
   readonly needsProImage: boolean
+  /** The open-source image exits at startup. It starts with other features, which only the CLI rejects. */
+  readonly stopsOssImage?: true
   /**
    * Names an alternative. It follows a message that the feature needs a licence, so "needs none" means no
    * licence.
@@ -34,7 +35,7 @@ export interface ProFeature {
   readonly freeAlternative?: string
 }
 
-type FeatureOptions = Partial<Pick<ProFeature, 'lastChartMinor' | 'needsProImage' | 'freeAlternative'>>
+type FeatureOptions = Partial<Omit<ProFeature, 'name' | 'path' | 'firstChartMinor' | 'tier'>>
 
 /**
  * Defines a feature that needs a licence from `firstChartMinor` on (20 means 0.20). Unless the options say
@@ -63,6 +64,7 @@ const defineFeature = (
  */
 export const proFeatures: readonly ProFeature[] = [
   defineFeature('Embedded etcd', 'controlPlane.backingStore.etcd.embedded.enabled', 20, 'free', {
+    stopsOssImage: true,
     freeAlternative: 'Deployed etcd needs none.',
   }),
   defineFeature(
@@ -75,9 +77,11 @@ export const proFeatures: readonly ProFeature[] = [
     },
   ),
   defineFeature('An external database', 'controlPlane.backingStore.database.external.enabled', 20, 'prod', {
+    stopsOssImage: true,
     freeAlternative: 'Deployed etcd needs none.',
   }),
   defineFeature('Embedded CoreDNS', 'controlPlane.coredns.embedded', 20, 'free', {
+    stopsOssImage: true,
     freeAlternative: 'CoreDNS in its own pods needs none.',
   }),
   defineFeature('networking.resolveDNS', 'networking.resolveDNS', 20, 'free', { needsProImage: false }),
@@ -94,6 +98,7 @@ export const proFeatures: readonly ProFeature[] = [
     needsProImage: false,
   }),
   defineFeature('An isolated control plane', 'experimental.isolatedControlPlane.enabled', 20, 'scale', {
+    stopsOssImage: true,
     lastChartMinor: 27,
   }),
   defineFeature('disableSync', 'experimental.syncSettings.disableSync', 20, 'scale', { lastChartMinor: 25 }),
@@ -102,9 +107,7 @@ export const proFeatures: readonly ProFeature[] = [
     'experimental.syncSettings.rewriteKubernetesService',
     20,
     'scale',
-    {
-      lastChartMinor: 25,
-    },
+    { stopsOssImage: true, lastChartMinor: 25 },
   ),
   defineFeature('Scheduled snapshots', 'external.platform.autoSnapshot.enabled', 20, 'prod', {
     lastChartMinor: 31,
@@ -118,11 +121,15 @@ export const proFeatures: readonly ProFeature[] = [
   defineFeature('Syncing custom resources from the host', 'sync.fromHost.customResources', 21, 'free'),
   defineFeature('Patches of synced objects', 'sync.toHost.*.patches', 21, 'free'),
   defineFeature('Patches of synced objects', 'sync.fromHost.*.patches', 21, 'free'),
-  defineFeature('Namespace sync', 'sync.toHost.namespaces.enabled', 26, 'free'),
-  defineFeature('Hybrid scheduling', 'sync.toHost.pods.hybridScheduling.enabled', 26, 'scale'),
-  defineFeature('Private nodes', 'privateNodes.enabled', 27, 'free'),
-  defineFeature('kube-vip', 'controlPlane.advanced.kubeVip.enabled', 30, 'scale'),
-  defineFeature('The resource proxy', 'experimental.proxy.customResources', 31, 'scale'),
+  defineFeature('Namespace sync', 'sync.toHost.namespaces.enabled', 26, 'free', { stopsOssImage: true }),
+  defineFeature('Hybrid scheduling', 'sync.toHost.pods.hybridScheduling.enabled', 26, 'scale', {
+    stopsOssImage: true,
+  }),
+  defineFeature('Private nodes', 'privateNodes.enabled', 27, 'free', { stopsOssImage: true }),
+  defineFeature('kube-vip', 'controlPlane.advanced.kubeVip.enabled', 30, 'scale', { stopsOssImage: true }),
+  defineFeature('The resource proxy', 'experimental.proxy.customResources', 31, 'scale', {
+    stopsOssImage: true,
+  }),
   defineFeature('Resource claims', 'sync.toHost.resourceClaims.enabled', 32, 'free'),
   defineFeature('Resource claim templates', 'sync.toHost.resourceClaimTemplates.enabled', 32, 'free'),
   defineFeature('Device classes', 'sync.fromHost.deviceClasses.enabled', 32, 'free'),

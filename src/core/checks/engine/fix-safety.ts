@@ -9,9 +9,10 @@ import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { isSameJson, getAtPath, isPathPrefix } from '../../text/values/tree.ts'
 import { findUnmatchedValues, pickEditedBranches } from './edited-values.ts'
 import type { RuleContext, Fix, Finding } from './rule.ts'
+import { imagePaths, resolveImageRegistry } from '../../cluster/topology/images/images.ts'
 
 // Checks that a fix which a rule offers as `safe` really is. A safe fix is applied with one click or by
-// `lint --fix`, so it must not lose input, write an assumed name or tighten a limit.
+// `lint --fix`, so it must not lose input, redirect working values, write an assumed name or tighten a limit.
 
 /** A value that the overrides have only before the fix. */
 interface Removal {
@@ -51,12 +52,33 @@ function isSafeToApply({ patch }: Fix, finding: Finding, context: RuleContext): 
   const { edits = [] } = patch
   const diff = computeFixDiff(edits, context)
   const keepsAllInput = diff.removals.every((removal) => isHarmlessRemoval(removal, diff, finding, context))
-  if (!keepsAllInput) return false
+  if (!keepsAllInput || redirectsWorkingValues(diff, finding, context)) return false
   if (edits.some((edit) => scalesOrDisables(edit, context))) return false
   const hasRiskyAddition = diff.additions.some(
     (addition) => writesAssumedName(addition, diff, context) || tightensLimit(addition, diff, context),
   )
   return !hasRiskyAddition
+}
+
+/** Matches the keys of addresses, volumes and credentials. */
+const targetKeyPattern = /^(server|endpoint|dataSource|\w+NodePort|persistentVolumeClaim|imagePullSecrets)$/
+
+/**
+ * Checks whether values that may work would get another image, address, volume or credential. An error alone
+ * does not prove that they fail: the host cluster may allow other node ports, for example.
+ */
+function redirectsWorkingValues(diff: FixDiff, finding: Finding, { values }: RuleContext): boolean {
+  // A team knows its own targets, and values that violate a schema work nowhere.
+  if (finding.teamName !== undefined || finding.traits?.isSchemaViolation) return false
+  const changedPaths = [...diff.removals, ...diff.additions].map(({ path }) => path)
+  const changesPrivateImage = imagePaths.some(
+    (imagePath) =>
+      changedPaths.some((path) => isPathPrefix(imagePath, path) && path.at(-1) !== 'registry') &&
+      resolveImageRegistry(values, imagePath).isPrivate,
+  )
+  if (changesPrivateImage) return true
+  const mayWork = (finding.stops ?? 'nothing') === 'nothing'
+  return mayWork && changedPaths.flat().some((key) => targetKeyPattern.test(key))
 }
 
 function computeFixDiff(edits: readonly Edit[], context: RuleContext): FixDiff {

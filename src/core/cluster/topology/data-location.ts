@@ -24,9 +24,9 @@ type HostPathLocation = {
 const dataDirFlagPrefix = '--data-dir='
 
 /** Without a workload or a data volume, the data does not outlive a pod, which is reported as an emptyDir. */
-export function findDataLocation(workload: Workload | null): DataLocation {
+export function findDataLocation(workload: Workload | null, file?: string): DataLocation {
   if (!workload) return { kind: 'emptyDir' }
-  const storage = findVolumeStorage(workload, findDataVolumeName(workload.containers[0] ?? {}))
+  const storage = findVolumeStorage(workload, findDataVolumeName(workload.containers[0] ?? {}, file))
   if (!storage) return { kind: 'emptyDir' }
   // The kind `other` is a volume that is neither a claim nor ephemeral.
   if (storage.kind !== 'other') return storage
@@ -40,11 +40,11 @@ export function isStoreInsideControlPlane(store: Store): boolean {
 }
 
 /**
- * Returns the name of the volume with the data, which is normally "data". With a flag such as
- * `--data-dir=/fast/etcd`, it is the volume that contains this folder, or '' if none does.
+ * Returns the name of the volume with the data, which is normally "data". With a file, or a flag such as
+ * `--data-dir=/fast/etcd`, it is the volume that contains this path, or '' if none does.
  */
-function findDataVolumeName(container: JsonObject): string {
-  const dataFolder = findCustomDataFolder(container)
+function findDataVolumeName(container: JsonObject, file?: string): string {
+  const dataFolder = file ?? findCustomDataFolder(container)
   if (dataFolder === null) return 'data'
   const mounts = read.objectList(container, ['volumeMounts']).map((mount) => ({
     name: read.scalarAsString(mount, ['name']),

@@ -156,6 +156,22 @@ export const schedulingSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'The device in the message is missing under "Allocatable".',
         steps: [{ text: 'Add a node with this device, such as a GPU, or change the request.' }],
       },
+      {
+        title: 'The LimitRange requests disk space for every container',
+        supportingPatterns: [/Insufficient ephemeral-storage/],
+        requiredConditions: [
+          settingIsSet('policies.limitRange.defaultRequest.ephemeral-storage'),
+          settingEquals('policies.limitRange.enabled', true),
+        ],
+        checkCommand: 'kubectl describe limitranges --namespace=$NS',
+        outputIfConfirmed: 'ephemeral-storage has a default request. That of the chart is 3Gi.',
+        steps: [
+          {
+            text: 'Lower policies.limitRange.defaultRequest.ephemeral-storage. Only new pods get the new request.',
+            editsValuesFile: true,
+          },
+        ],
+      },
     ],
   },
   // Source: the scheduler plugin `nodeports`.

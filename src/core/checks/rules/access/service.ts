@@ -23,11 +23,16 @@ const minNodePort = 30000
 const maxNodePort = 32767
 const apiContainerPort = 8443
 
-/** Lists the node ports that the values set. */
-const readFixedNodePorts = ({ values }: RuleContext) =>
-  [httpsNodePortPath, kubeletNodePortPath]
+/** Lists the node ports that the values set and the chart renders. Custom ports replace them. */
+function readFixedNodePorts({ values }: RuleContext) {
+  if (read.list(values, [...serviceSpecPath, 'ports']).length > 0) return []
+  const hasKubeletPort =
+    read.isTrue(values, splitDottedPath('networking.advanced.proxyKubelets.byHostname')) &&
+    read.string(values, serviceTypePath) !== 'LoadBalancer'
+  return (hasKubeletPort ? [httpsNodePortPath, kubeletNodePortPath] : [httpsNodePortPath])
     .map((path) => ({ path, port: read.number(values, path) ?? automaticPort }))
     .filter(({ port }) => port !== automaticPort)
+}
 
 const serviceExample = (settings: JsonObject): RuleExample => ruleExample.controlPlane({ service: settings })
 
@@ -70,12 +75,9 @@ export const serviceRules: readonly Rule[] = [
     title: 'Duplicate node port',
     why: 'With the Istio integration, the Service has another port that wakes the cluster, and the chart gives it the node port of the API.',
     docs: [serviceTemplateSource],
-    check({ values }) {
-      const port = read.number(values, httpsNodePortPath) ?? automaticPort
-      const hasFixedNodePort = port > automaticPort
-      // Custom ports replace all ports of the chart, including the port for Istio.
-      const hasCustomPorts = read.list(values, [...serviceSpecPath, 'ports']).length > 0
-      if (!read.isTrue(values, istioEnabledPath) || !hasFixedNodePort || hasCustomPorts) return []
+    check(context) {
+      const port = readFixedNodePorts(context).find(({ path }) => path === httpsNodePortPath)?.port
+      if (!port || !read.isTrue(context.values, istioEnabledPath)) return []
       const message = t`With Istio, two ports of the Service use node port ${port}.`
       return [
         {

@@ -7,6 +7,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
 import { readExternalDataSource, usesExternalDatabase } from './database.ts'
+import { findControlPlaneDataLocation } from '../persistence/data-volume.ts'
 
 // These rules check the address of an external database that stores the state of the virtual cluster. The
 // address is either a "data source" (a connection string), or a "connector" that gets it from vCluster
@@ -289,11 +290,10 @@ export const externalDatabaseRules: readonly Rule[] = [
 /** A SQLite file is safe only with a single replica that has a persistent volume. */
 function checkSqliteFile(context: RuleContext): readonly RawFinding[] {
   if (!readExternalDataSource(context).startsWith('sqlite://')) return []
-  const { controlPlaneReplicas, controlPlaneKind } = context.topology
+  const { controlPlaneReplicas } = context.topology
   const hasSeveralReplicas = controlPlaneReplicas > 1
-  // The chart renders a StatefulSet if it claims a volume, so a Deployment has no claim.
-  const lacksVolumeClaim = controlPlaneKind === 'Deployment'
-  if (!hasSeveralReplicas && !lacksVolumeClaim) return []
+  const file = /^sqlite:\/\/(?:file:)?(\/[^?]*)/.exec(readExternalDataSource(context))?.[1]
+  if (!hasSeveralReplicas && findControlPlaneDataLocation(context, file)?.kind !== 'emptyDir') return []
   const message = hasSeveralReplicas
     ? t`Each of the ${controlPlaneReplicas} replicas would keep its own SQLite file.`
     : t`The data source is a SQLite file inside the control-plane pod: if the pod is replaced, the virtual cluster starts empty.`

@@ -108,6 +108,7 @@ export const externalEtcdRules: readonly Rule[] = [
     severity: 'warning',
     versions: { from: '0.25' },
     hiddenIfSeveralEnabled: 'backing-stores',
+    stops: 'api',
     title: 'Only one etcd endpoint is supported',
     why: 'The whole text is used as one address. Use a single DNS name for all members.',
     docs: externalEtcdDocs,

@@ -147,7 +147,9 @@ export const requestLimitRules: readonly Rule[] = [
     docs: [serverOptionsSource],
     check(context) {
       const limits = parseRequestLimits(context)
-      if (!limits || sumLimits(limits) > 0) return []
+      // Without priority and fairness, 0 means no limit.
+      const fairness = findFlagValue(context, '--enable-priority-and-fairness') ?? ''
+      if (!limits || sumLimits(limits) > 0 || /^(?:0|f|false)$/i.test(fairness)) return []
       return [
         {
           paths: [apiArgsPath],

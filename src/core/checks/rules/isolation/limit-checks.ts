@@ -7,13 +7,15 @@ import {
   containerResourceNames,
 } from '../../../cluster/topology/resources/resources.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
-import type { Json } from '../../../text/json.ts'
+import { type Json, type Path } from '../../../text/json.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import type { RuleContext, RawFinding } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName, toShortText } from '../../engine/wording.ts'
 import { getNamespaceLimits } from '../manifests/rendered-objects.ts'
 import { mergeLimitRangeDefaults } from '../../../text/kubernetes/limit-range.ts'
+import { isInQuotaScope } from '../../../cluster/topology/resources/pod-quota.ts'
+import { valuePaths } from '../../../cluster/topology/paths.ts'
 
 // The chart's LimitRange and ResourceQuota are meant for tenants, but also apply to the containers of the
 // virtual cluster itself. These functions report containers that they would starve or reject. The rules that
@@ -145,9 +147,11 @@ export function reportAmountsRequiredByQuota(context: RuleContext): readonly Raw
       ({ kind, resource }) =>
         defaults[kind === 'limits' ? 'default' : 'defaultRequest']?.[resource] === undefined,
     )
-  return listContainersWithResources(context).flatMap((container) =>
-    reportUnmetQuotaRequirements(context, container, requirements),
-  )
+  return listContainersWithResources(context)
+    .filter((container) =>
+      isInQuotaScope(context.values, read.object(context.values, getPriorityClassSection(container))),
+    )
+    .flatMap((container) => reportUnmetQuotaRequirements(context, container, requirements))
 }
 
 function reportUnmetQuotaRequirements(
@@ -235,4 +239,12 @@ function readLimitRangeValue(
   resource: string,
 ): Json | undefined {
   return getAtPath(values, [...limitRangePath, section, resource])
+}
+
+function getPriorityClassSection({ componentName }: ContainerWithResources): Path {
+  if (componentName === 'CoreDNS') return ['sync', 'toHost', 'pods']
+  return [
+    ...valuePaths[componentName === 'etcd' ? 'etcdStatefulSet' : 'controlPlaneStatefulSet'],
+    'scheduling',
+  ]
 }

@@ -96,7 +96,6 @@ const helmFunctionsRule: Rule = {
   id: 'helm-functions-in-template',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
-  stops: 'api',
   title: 'The control plane cannot render this template',
   why: 'It renders the template with the built-in functions of Go, without those of Helm. On an error it exits; before 0.22, it retries forever.',
   docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1', 'https://pkg.go.dev/text/template#hdr-Functions'],
@@ -104,7 +103,8 @@ const helmFunctionsRule: Rule = {
     const template = read.string(context.values, initManifestPaths.template)
     if (!template.includes('{{') || isRenderedByAnotherTool(context, template)) return []
     const message = findManifestsTemplateParseError(template)
-    return message === null ? [] : [{ paths: [initManifestPaths.template], message }]
+    const stops = context.chartMinor >= 22 ? 'api' : 'nothing'
+    return message === null ? [] : [{ paths: [initManifestPaths.template], message, stops }]
   },
   examples: {
     bad: ['{{ .Release.Name | quote }}', '{{ now }}', '"{{ $labels.instance }}"', '{{ if .Values }}'].map(

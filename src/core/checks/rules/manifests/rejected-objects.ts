@@ -96,12 +96,14 @@ function reportRejections(
   return findRejectionsWithCauses(context)
     .filter(({ rejection }) => stages.includes(rejection.stage))
     .map(({ rejection, settingPath }) => {
-      const message = formatMessage({
+      let message = formatMessage({
         fieldName: formatPath(rejection.path),
         objectName: formatObjectName(rejection.object),
         reason: rejection.reason,
       })
-      const stops = findRejectionScope(context, rejection)
+      const lacksAccount = rejection.stage === 'pod' && rejection.path.at(-1) === 'serviceAccountName'
+      if (lacksAccount) message += ` ${t`This does not apply if you have created that account yourself.`}`
+      const stops = lacksAccount ? 'nothing' : findRejectionScope(context, rejection)
       if (settingPath) return { paths: [settingPath], message, stops }
       return { paths: [], configField: 'release.name', message, stops }
     })

@@ -65,7 +65,7 @@ db-mysql-format:
   - [{database: true, dataSource: 'mysql://u@tcp(db/a'}, {at: dataSource, fixes: []}]
   - [{database: true, dataSource: 'postgres://u:a b@db/a'}]
 db-name-case:
-  - [{database: true, dataSource: 'postgresql://db/Shop'}, {at: dataSource, fixes: [{safe: true, dataSource: 'postgresql://db/shop'}]}]
+  - [{database: true, dataSource: 'postgresql://db/Shop'}, {at: dataSource, fixes: [{safe: false, dataSource: 'postgresql://db/shop'}]}]
   - [{database: true, dataSource: 'mysql://tcp(db)/Shop'}]
 db-name-missing:
   - [{database: true, dataSource: 'postgres://db/'}, {at: dataSource, fixes: [{dataSource: 'postgres://db/my_shop'}]}]

@@ -97,7 +97,7 @@ datavolume-ignored:
   - - {dataVolume: [*scratch], <<: *templates}
     - {at: dataVolume volumeClaimTemplates, says: 'dataVolume is ignored:', fixes: [{claim.enabled: false, volumeClaimTemplates: ~}, {dataVolume: ~}]}
 datavolume-key-typo:
-  - [{dataVolume: [{name: data, persistenceVolumeClaim: {claimName: mine}}]}, {at: dataVolume.0.persistenceVolumeClaim, fixes: [{safe: true, dataVolume: [*mine]}]}]
+  - [{dataVolume: [{name: data, persistenceVolumeClaim: {claimName: mine}}]}, {at: dataVolume.0.persistenceVolumeClaim, fixes: [{safe: false, dataVolume: [*mine]}]}]
 datavolume-name:
   - [{dataVolume: [{<<: *mine, name: x}]}, {at: dataVolume, fixes: [{safe: true, dataVolume: [*mine]}]}]
   - [{dataVolume: [text]}, {at: dataVolume, fixes: []}]

@@ -5,7 +5,7 @@ import {
   findDataLocation,
   isStoreInsideControlPlane,
 } from '../../../cluster/topology/data-location.ts'
-import { type Workload, readAsWorkload } from '../../../cluster/topology/workloads.ts'
+import { type Workload, readAsWorkload, isEphemeralVolume } from '../../../cluster/topology/workloads.ts'
 import { findUnnamedClaimPaths } from '../../../cluster/topology/missing-values.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../../text/json.ts'
@@ -138,7 +138,7 @@ export const dataVolumeRules: readonly Rule[] = [
     check(context) {
       const { topology, values } = context
       // The rule `embedded-shared-datavolume` reports the same for embedded etcd.
-      if (!isVolumeSharedByReplicas(topology) || topology.store === 'embedded-etcd') return []
+      if (!isVolumeSharedByReplicas(context) || topology.store === 'embedded-etcd') return []
       return [
         {
           paths: [valuePaths.dataVolume, valuePaths.controlPlaneReplicas],
@@ -227,8 +227,9 @@ export const dataVolumeRules: readonly Rule[] = [
     title: 'etcd members cannot share a volume',
     why: 'Each pod is an etcd member with its own database, and needs its own volume.',
     docs: [statefulSetSource],
-    check({ topology, values }) {
-      if (!isVolumeSharedByReplicas(topology) || topology.store !== 'embedded-etcd') return []
+    check(context) {
+      const { topology, values } = context
+      if (!isVolumeSharedByReplicas(context) || topology.store !== 'embedded-etcd') return []
       return [
         {
           paths: [valuePaths.dataVolume, valuePaths.controlPlaneReplicas],
@@ -249,9 +250,9 @@ export const dataVolumeRules: readonly Rule[] = [
 ]
 
 /** Returns where the control plane keeps its files, or null if that is unknown. */
-export function findControlPlaneDataLocation(context: RuleContext): DataLocation | null {
+export function findControlPlaneDataLocation(context: RuleContext, file?: string): DataLocation | null {
   const controlPlane = findRenderedControlPlane(context)
-  if (controlPlane) return findDataLocation(controlPlane)
+  if (controlPlane) return findDataLocation(controlPlane, file)
   // If the chart does not render, only an emptyDir can be recognised from the values.
   return context.topology.dataVolumeKind === 'emptyDir' ? { kind: 'emptyDir' } : null
 }
@@ -315,22 +316,26 @@ function checkMisspeltClaimKeys(context: RuleContext): readonly RawFinding[] {
 function checkVolumeName(context: RuleContext): readonly RawFinding[] {
   const volumes = readDataVolumes(context)
   if (volumes.length === 0 || volumes.some(isNamedData)) return []
-  const finding = { paths: [valuePaths.dataVolume], message: t`No volume in dataVolume is called "data".` }
+  const finding: RawFinding = {
+    paths: [valuePaths.dataVolume],
+    message: t`No volume in dataVolume is called "data".`,
+    ...(context.topology.dataVolumeKind === 'claim' && { stops: 'nothing' }),
+  }
   const [firstVolume] = volumes
   if (!isObject(firstVolume)) return [finding]
   const renameEdit = editList.replace(context, [...valuePaths.dataVolume, '0'], {
     ...firstVolume,
     name: 'data',
   })
-  return [{ ...finding, fix: fix.safe(t`Rename it to "data"`, renameEdit) }]
+  const mounts = read.objectList(context.values, valuePaths.addVolumeMounts)
+  const buildFix = mounts.some(({ name }) => name === firstVolume['name']) ? fix.toConfirm : fix.safe
+  return [{ ...finding, fix: buildFix(t`Rename it to "data"`, renameEdit) }]
 }
 
-function isVolumeSharedByReplicas({
-  dataVolumeKind,
-  controlPlaneReplicas,
-}: RuleContext['topology']): boolean {
-  const usesUserVolume = dataVolumeKind === 'volume'
-  return usesUserVolume && controlPlaneReplicas > 1
+function isVolumeSharedByReplicas({ topology, values }: RuleContext): boolean {
+  const volume = read.objectList(values, valuePaths.dataVolume).find(isNamedData)
+  if (volume && isEphemeralVolume(volume)) return false
+  return topology.dataVolumeKind === 'volume' && topology.controlPlaneReplicas > 1
 }
 
 function readDataVolumes({ values }: RuleContext): JsonArray {

@@ -1,6 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
 import { getLatestPatchVersion } from '../../../chart/catalog/later-patches.ts'
-import { imagePaths, defaultRegistrySettingPath } from '../../../cluster/topology/images/images.ts'
+import {
+  imagePaths,
+  defaultRegistrySettingPath,
+  resolveImageRegistry,
+} from '../../../cluster/topology/images/images.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import { parseMinorNumber, toMinor } from '../../../text/formats/minor.ts'
@@ -22,7 +26,6 @@ const chartHelpersSource = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1
 /** The repository loft-sh/vcluster has no image tags from chart 0.25 on. */
 const firstMinorWithoutOldImage = 25
 
-const publicRegistries = ['ghcr.io', 'registry.k8s.io', 'docker.io', 'quay.io']
 const movingTagNames = ['latest', 'main', 'master', 'edge', 'stable', 'dev']
 /** Matches the Kubernetes versions 1.20 to 1.39, such as `1.33.4` and `v1.33.4`. */
 const kubeVersionPattern = /^v?1\.[23]\d\./
@@ -61,7 +64,10 @@ export const imageRules: readonly Rule[] = [
     docs: [chartHelpersSource],
     check: ({ values }) => imagePaths.flatMap((imagePath) => checkRegistryInRepository(values, imagePath)),
     examples: {
-      bad: [imageExample({ repository: 'ghcr.io/loft-sh/vcluster-oss' })],
+      bad: [
+        imageExample({ repository: 'ghcr.io/loft-sh/vcluster-oss' }),
+        imageExample({ registry: 'mirror.example.com', repository: 'ghcr.io/loft-sh/vcluster-oss' }),
+      ],
       good: [
         imageExample({ repository: 'loft-sh/vcluster-oss' }),
         imageExample({ registry: '', repository: 'ghcr.io/loft-sh/vcluster-oss' }),
@@ -257,25 +263,20 @@ function checkRegistryInRepository(values: JsonObject, imagePath: Path): readonl
   const [firstPart = '', ...otherParts] = repository.split('/')
   const hasDotOrPort = /[.:]/.test(firstPart)
   const startsWithRegistry = otherParts.length > 0 && hasDotOrPort
-  const hasDefaultRegistry = read.string(values, defaultRegistrySettingPath) !== ''
-  const usedRegistryPath = hasDefaultRegistry ? defaultRegistrySettingPath : [...imagePath, 'registry']
-  const usedRegistry = read.string(values, usedRegistryPath)
-  if (!startsWithRegistry || usedRegistry === '') return []
+  const registry = resolveImageRegistry(values, imagePath)
+  if (!startsWithRegistry || registry.name === '') return []
 
   const edits = [editValue.set(imageRepositoryPath, otherParts.join('/'))]
-  // Move the first part to the image's own `registry`. With a default registry, that setting would have no
-  // effect.
-  if (!hasDefaultRegistry) edits.push(editValue.set(usedRegistryPath, firstPart))
-  const pulledImage = `${usedRegistry}/${repository}`
-  return [
-    {
-      paths: [imageRepositoryPath, usedRegistryPath],
-      // A mirror may keep the original registry in its paths.
-      ...(!publicRegistries.includes(usedRegistry) && usedRegistry !== firstPart && { stops: 'nothing' }),
-      message: t`Kubernetes would try to pull ${pulledImage}.`,
-      fix: fix.safe(t`Remove ${firstPart} from the repository`, ...edits),
-    },
-  ]
+  const keepsRegistry = registry.isPrivate || registry.path === defaultRegistrySettingPath
+  if (!keepsRegistry) edits.push(editValue.set(registry.path, firstPart))
+  const pulledImage = `${registry.name}/${repository}`
+  const finding = {
+    paths: [imageRepositoryPath, registry.path],
+    fix: fix.safe(t`Remove ${firstPart} from the repository`, ...edits),
+  }
+  if (!registry.isPrivate) return [{ ...finding, message: t`Kubernetes would try to pull ${pulledImage}.` }]
+  const message = t`Pulling ${pulledImage} works only if your registry has ${firstPart} in its paths.`
+  return [{ ...finding, severity: 'warning', title: t`Two registries in one image name`, message }]
 }
 
 function checkMovingTags(context: RuleContext): readonly RawFinding[] {

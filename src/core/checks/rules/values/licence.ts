@@ -35,7 +35,7 @@ export const licenceRules: readonly Rule[] = [
     id: 'image-oss-pro-feature',
     severity: 'error',
     title: 'Not supported by the open-source image',
-    why: 'It lacks these features. It ignores an integration, and exits at startup with any of the others.',
+    why: 'It lacks these features. With some, such as embedded etcd, it exits at startup.',
     docs: ['loft-sh/vcluster pkg/pro@v0.36.1'],
     check: checkOpenSourceImage,
     examples: {
@@ -134,7 +134,7 @@ function checkOpenSourceImage(context: RuleContext): readonly RawFinding[] {
     {
       paths: [repositoryPath, ...proImageFeatures.map(({ path }) => path)],
       message,
-      stops: areAllIntegrations ? 'nothing' : 'api',
+      stops: proImageFeatures.some(({ stopsOssImage }) => stopsOssImage) ? 'api' : 'nothing',
       fix: fix.toConfirm(t`Use the pro image`, editValue.unset(repositoryPath)),
     },
   ]

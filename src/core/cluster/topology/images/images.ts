@@ -6,7 +6,7 @@ import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { resolveTenantKubernetesVersion } from '../kubernetes-version.ts'
-import { valuePaths } from '../paths.ts'
+import { valuePaths, hasPrivateNodes } from '../paths.ts'
 import { getDnsLocation, readAsWorkload } from '../workloads.ts'
 
 // Lists the container images of a virtual cluster that must be copied ("mirrored") into a private registry,
@@ -28,6 +28,19 @@ export const imagePaths: readonly Path[] = [
   splitDottedPath('controlPlane.distro.k3s.image'),
   splitDottedPath('controlPlane.distro.k0s.image'),
 ]
+
+const publicRegistries = ['', 'ghcr.io', 'registry.k8s.io', 'docker.io', 'quay.io']
+
+/** Returns the registry that the chart puts in front of an image. A private one may have any name and tag. */
+export function resolveImageRegistry(
+  values: JsonObject,
+  imagePath: Path,
+): { readonly path: Path; readonly name: string; readonly isPrivate: boolean } {
+  const hasDefault = read.string(values, defaultRegistrySettingPath) !== ''
+  const path = hasDefault ? defaultRegistrySettingPath : [...imagePath, 'registry']
+  const name = read.string(values, path)
+  return { path, name, isPrivate: !publicRegistries.includes(name) }
+}
 
 /** The init container that writes host names into pods of StatefulSets. */
 export const rewriteHostsPath = splitDottedPath('sync.toHost.pods.rewriteHosts')
@@ -110,8 +123,7 @@ function listImagesAddedAtRunTime(installation: RenderedInstallation): readonly 
   const { values } = installation
   const images: string[] = []
   if (getDnsLocation(values) === 'pods') images.push(chooseCoreDnsImage(installation))
-  const hasPrivateNodes = read.isTrue(values, ['privateNodes', 'enabled'])
-  if (read.isTrue(values, [...rewriteHostsPath, 'enabled']) && !hasPrivateNodes) {
+  if (read.isTrue(values, [...rewriteHostsPath, 'enabled']) && !hasPrivateNodes(values)) {
     images.push(readRepositoryAndTag(values, hostsInitImagePath))
   }
   return images

@@ -13,14 +13,30 @@ export interface PodQuota {
 export function findPodQuota(values: JsonObject): PodQuota | null {
   if (!isPolicyRendered({ values }, policyEnabledPaths.resourceQuota)) return null
   const policy = read.object(values, ['policies', 'resourceQuota'])
-  const scopes = [
-    ...read.list(policy, ['scopes']),
-    ...read.list(policy, ['scopeSelector', 'matchExpressions']),
-  ]
-  if (scopes.length > 0) return null
+  if (listScopeTerms(values).length > 0) return null
   const quotas = ['count/pods', 'pods'].flatMap((key) => {
     const pods = quantityToNumber(getAtPath(policy, ['quota', key]))
     return pods === null ? [] : [{ key, pods }]
   })
   return quotas.toSorted((a, b) => a.pods - b.pods)[0] ?? null
+}
+
+function listScopeTerms(values: JsonObject): readonly JsonObject[] {
+  const policy = read.object(values, ['policies', 'resourceQuota'])
+  return [
+    ...read.list(policy, ['scopes']).map((scopeName) => ({ scopeName, operator: 'Exists' })),
+    ...read.objectList(policy, ['scopeSelector', 'matchExpressions']),
+  ]
+}
+
+/** Checks whether the chart's quota counts a pod of the release, which has requests and no deadline. */
+export function isInQuotaScope(values: JsonObject, podSpec: JsonObject = {}): boolean {
+  const className = read.string(podSpec, ['priorityClassName'])
+  return listScopeTerms(values).every((term) => {
+    const { scopeName, operator } = term
+    if (scopeName !== 'PriorityClass') return scopeName === 'NotTerminating' || scopeName === 'NotBestEffort'
+    const names = read.list(term, ['values'])
+    const isMatch = names.length > 0 ? names.includes(className) : className !== ''
+    return isMatch === (operator === 'In' || operator === 'Exists')
+  })
 }

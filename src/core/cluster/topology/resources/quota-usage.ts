@@ -18,6 +18,7 @@ import { readExactAmounts, readPodResources } from './pod-resources.ts'
 import type { ReleasePart } from './part-settings.ts'
 import { countObjectsForQuota } from '../../../text/kubernetes/object-usage.ts'
 import { listHostPods } from '../pods/host-pods.ts'
+import { isInQuotaScope } from './pod-quota.ts'
 
 // The pods and volume claims of the virtual cluster itself count against the ResourceQuota of its namespace.
 // This file computes how much of the quota they use.
@@ -44,7 +45,10 @@ export function computeQuotaUsage(
   namespace: string,
   defaults: UsageDefaults = { limitRanges: readChartLimitRanges(values), className: '' },
 ): ReadonlyMap<string, number> {
-  const totals = sumConsumerUsage(listQuotaConsumers(renderedObjects, values, namespace), defaults)
+  const consumers = listQuotaConsumers(renderedObjects, values, namespace).filter(({ workload }) =>
+    isInQuotaScope(values, workload?.podSpec),
+  )
+  const totals = sumConsumerUsage(consumers, defaults)
   return new Map(Object.entries(totals).map(([key, amount]) => [key, convertBillionthsToNumber(amount)]))
 }
 
