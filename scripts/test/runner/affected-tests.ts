@@ -12,7 +12,7 @@ const contracts: Readonly<Record<string, readonly string[]>> = {
   '**': [
     'src/*.contract.test.ts',
     'src/cli/manual-examples.contract.test.ts',
-    'scripts/check/{manual-links,path-patterns}.test.ts',
+    'scripts/check/{manual-links,path-patterns,setting-paths.contract}.test.ts',
     'scripts/generate/{manual,messages}/*.test.ts',
   ],
   'src/app/{base/components,form}/**': ['src/app/form/**'],
