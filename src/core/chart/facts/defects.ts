@@ -56,7 +56,7 @@ export interface Defect extends AffectedVersions {
   readonly warning?: DefectWarning
 }
 
-type DefectWithWarning = Defect & { readonly warning: DefectWarning }
+type DefectWithWarning = Defect & { readonly id: string; readonly warning: DefectWarning }
 
 /** Matches RBAC rules, written as JSON, that name the group `node.k8s.io` or have `"apiGroups":["*"]`. */
 const nodeApiGroupPattern = /"node\.k8s\.io"|"apiGroups":\["\*"/
@@ -88,6 +88,32 @@ export const defects = {
       },
       isTriggered: (readSetting) =>
         readSetting('sync.fromHost.runtimeClasses.enabled') === true && lacksRuntimeClassRights(readSetting),
+    },
+  },
+  'default-class-on-host': {
+    since: '0.21.0',
+    fixedIn: ['0.21.2'],
+    source: 'issue 2295',
+    warning: {
+      title:
+        'With this release, the default storage class of a tenant also becomes a default on the host cluster',
+      workaround: 'Use a later patch release.',
+      path: 'sync.toHost.storageClasses.enabled',
+      isTriggered: (readSetting) => readSetting('sync.toHost.storageClasses.enabled') === true,
+    },
+  },
+  'volume-class-mismatch': {
+    since: '0.21.0',
+    fixedIn: ['0.21.5', '0.22.2'],
+    source: 'issue 2384',
+    warning: {
+      title:
+        'This release renames the storage class of a claim, but not that of a volume made by a tenant, so they never bind',
+      workaround: 'Use a later patch release.',
+      path: 'sync.toHost.persistentVolumes.enabled',
+      isTriggered: (readSetting) =>
+        readSetting('sync.toHost.persistentVolumes.enabled') === true &&
+        readSetting('sync.toHost.storageClasses.enabled') !== true,
     },
   },
   'platform-key-binding': {
@@ -202,9 +228,9 @@ export function findTriggeredDefects(
 ): readonly DefectWithWarning[] {
   const readSetting: ReadSetting = (path) => getAtPath(values, splitDottedPath(path))
   const triggeredDefects: DefectWithWarning[] = []
-  for (const { warning, ...defect } of Object.values<Defect>(defects)) {
+  for (const [id, { warning, ...defect }] of Object.entries<Defect>(defects)) {
     if (!warning || !isInVersionRange(defect, version)) continue
-    if (warning.isTriggered(readSetting, context)) triggeredDefects.push({ ...defect, warning })
+    if (warning.isTriggered(readSetting, context)) triggeredDefects.push({ ...defect, id, warning })
   }
   return triggeredDefects
 }

@@ -15,6 +15,7 @@ import {
 } from './egress.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 import { appendFixedInVersions } from '../../engine/wording.ts'
+import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 
 // These rules report traffic that the network policies of the chart block: to the API, to the DNS of
 // OpenShift, and to private networks.
@@ -35,6 +36,7 @@ const defaultPolicyExample: RuleExample = { overrides: { policies: { networkPoli
 export const networkPolicyRules: readonly Rule[] = [
   {
     id: 'netpol-api-blocked',
+    traits: { causesTimeouts: true, isVersionBug: true },
     severity: 'warning',
     versions: { from: '0.31', to: '0.33' },
     title: 'Network policy blocks the API from outside',
@@ -65,6 +67,7 @@ export const networkPolicyRules: readonly Rule[] = [
   },
   {
     id: 'netpol-dns-labels',
+    traits: { causesTimeouts: true },
     severity: 'warning',
     title: 'Network policies block DNS on OpenShift',
     why: 'They allow DNS only to pods with the label k8s-app: kube-dns in kube-system. OpenShift runs its DNS elsewhere.',
@@ -94,6 +97,7 @@ export const networkPolicyRules: readonly Rule[] = [
   },
   {
     id: 'netpol-private-egress',
+    traits: { causesTimeouts: true },
     severity: 'info',
     title: 'Workloads cannot reach private networks',
     why: 'They can reach the internet, but not ranges such as 10.0.0.0/8 and 192.168.0.0/16, where company databases often run.',
@@ -131,7 +135,7 @@ export const networkPolicyRules: readonly Rule[] = [
     why: 'They do not run on the host cluster, so the chart creates only the policies for the control plane and for snapshots.',
     docs: [networkPolicyTemplateSource],
     check(context) {
-      if (!hasNetworkPolicies(context) || !read.isTrue(context.values, privateNodesEnabledPath)) return []
+      if (!hasNetworkPolicies(context) || !hasPrivateNodes(context.values)) return []
       const message = t`These network policies apply only on the host cluster, so they do not isolate pods on private nodes.`
       return [{ paths: [networkPolicyEnabledPath, privateNodesEnabledPath], message }]
     },

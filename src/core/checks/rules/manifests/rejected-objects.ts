@@ -24,6 +24,7 @@ const validationSource = 'kubernetes/kubernetes pkg/apis/core/validation/validat
 export const rejectedObjectRules: readonly Rule[] = [
   {
     id: 'kubernetes-rejects-object',
+    traits: { startsWithField: true },
     severity: 'error',
     hidesSameSettingFindingsOf: ['limitrange-own-pods', 'pdb-min-ge-replicas'],
     title: 'Kubernetes rejects an object',
@@ -42,6 +43,7 @@ export const rejectedObjectRules: readonly Rule[] = [
   },
   {
     id: 'kubernetes-no-pod',
+    traits: { startsWithField: true },
     severity: 'error',
     title: 'No pod is created',
     why: 'The installation succeeds, but Kubernetes rejects the pods of the workload. The reason appears only in its events.',
@@ -63,6 +65,7 @@ export const rejectedObjectRules: readonly Rule[] = [
   },
   {
     id: 'kubernetes-server-side-apply',
+    traits: { startsWithField: true },
     severity: 'error',
     title: 'Helm 4 cannot install an object',
     why: 'Helm 4 uses server-side apply, which rejects unknown fields and duplicate entries. Helm 3 installs the object, and Kubernetes ignores them.',
@@ -93,12 +96,14 @@ function reportRejections(
   return findRejectionsWithCauses(context)
     .filter(({ rejection }) => stages.includes(rejection.stage))
     .map(({ rejection, settingPath }) => {
-      const message = formatMessage({
+      let message = formatMessage({
         fieldName: formatPath(rejection.path),
         objectName: formatObjectName(rejection.object),
         reason: rejection.reason,
       })
-      const stops = findRejectionScope(context, rejection)
+      const lacksAccount = rejection.stage === 'pod' && rejection.path.at(-1) === 'serviceAccountName'
+      if (lacksAccount) message += ` ${t`This does not apply if you have created that account yourself.`}`
+      const stops = lacksAccount ? 'nothing' : findRejectionScope(context, rejection)
       if (settingPath) return { paths: [settingPath], message, stops }
       return { paths: [], configField: 'release.name', message, stops }
     })

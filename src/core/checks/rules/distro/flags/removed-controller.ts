@@ -11,7 +11,9 @@ import {
   isComponentEnabled,
   readComponentFlags,
   readFlagValue,
+  locateFlag,
 } from './extra-args.ts'
+import { hasPrivateNodes } from '../../../../cluster/topology/paths.ts'
 
 // The controller manager exits if `--controllers` has an unknown name, even one that it only disables.
 
@@ -63,13 +65,12 @@ function checkRemovedController(context: RuleContext): readonly RawFinding[] {
   )
   if (faultyFlag) {
     const message = t`The controller manager of Kubernetes 1.${kubeMinor} will exit at startup. Remove cloud-node-lifecycle from --controllers.`
-    return [{ paths: [faultyFlag.path], message }]
+    return [{ ...locateFlag(faultyFlag), message }]
   }
 
   const canReplaceFlag = context.chartMinor >= firstChartMinorReplacingFlags
   if (canReplaceFlag && ownFlags.length > 0) return []
-  const hasPrivateNodes = read.isTrue(context.values, ['privateNodes', 'enabled'])
-  if (hasPrivateNodes || !hasGeneratedFlags(context, 'controllerManager')) return []
+  if (hasPrivateNodes(context.values) || !hasGeneratedFlags(context, 'controllerManager')) return []
   const finding: RawFinding = {
     paths: [path],
     severity: isInVersionRange(knownReleases, context.catalog.chartVersion) ? 'error' : 'warning',
