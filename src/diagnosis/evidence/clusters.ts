@@ -204,8 +204,8 @@ const clusterMessagePatterns: readonly RegExp[] = [
   /(?:control plane|vCluster) (?<namespace>[a-z0-9-]+)\/(?<name>[a-z0-9-]+)(?= |$)/gm,
   /(?:virtual cluster|[Vv]cluster) "?(?<name>[a-z0-9-]+)"? (?:already exists in|in) namespace (?<namespace>[a-z0-9-]+)/g,
   /virtual cluster "(?<name>[a-z0-9-]+)" has status/g,
-  // A rejected object, as Kyverno and Helm name it: StatefulSet/vcluster-dev/dev
-  /(?:resource \w+\/|object )(?<namespace>vcluster-(?<name>[a-z0-9-]{1,54}))\/\k<name>\b/g,
+  // An object that a policy denies, as Kyverno and Helm name it: StatefulSet/vcluster-dev/dev
+  /(?:resource \w+\/|object )(?<namespace>vcluster-(?<name>[a-z0-9-]{1,54}))\/\k<name>\b.{0,400}(?:was blocked|denied (?:the )?request)/g,
   /"vc-config-(?<name>[a-z0-9-]+)"/g,
   /quota: vc-(?<name>[a-z0-9-]+),/g,
   /pods? "(?<name>[a-z0-9-]+)-\d+" is forbidden.*\b(?:syncer|loft-sh\/vcluster)\b/g,
