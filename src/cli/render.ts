@@ -105,7 +105,7 @@ function redactManifest(manifest: Manifest, { secrets: inputSecrets }: Io): Mani
 
 const valuesUsage = `Prints only the values that differ from the chart defaults, in the order of the chart.
 
-Usage: vcluster-wizard values -f FILE [options]`
+Usage: vcluster-wizard values FILE [options]`
 
 const valuesDetails = `Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`
 
@@ -119,7 +119,8 @@ export const valuesCommand = defineCommand({
   usage: valuesUsage,
   options: valuesCommandOptions,
   details: valuesDetails,
-  run: (options, io) => printMinimalValues(options, io),
+  allowPositionals: true,
+  run: (options, io, paths) => printMinimalValues(addFileArgument('values', options, paths), io),
 })
 
 async function printMinimalValues(

@@ -24,7 +24,7 @@ describe('help and usage', () => {
     [['rendr'], '"rendr"'],
     [['constructor'], '"constructor"'],
     [['render', '--colour'], "Unknown option '--colour'"],
-    [['values', 'file.yaml'], 'Unexpected argument'],
+    [['values', 'a.yaml', 'b.yaml'], 'values takes one file'],
     [['render', 'a.yaml', 'b.yaml'], 'render takes one file'],
     [['whatif', 'a.yaml', 'b.yaml'], 'whatif takes one file'],
     [['link', 'a.yaml', '-f', 'b.yaml'], 'link takes one file'],

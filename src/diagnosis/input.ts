@@ -1,6 +1,7 @@
+import type { Finding } from '../core/checks/engine/rule.ts'
 import type { InstallerDetails, Release } from '../core/index.ts'
 import type { Manifest } from '../core/chart/render/chart.ts'
-import type { JsonObject, Path } from '../core/text/json.ts'
+import type { JsonObject } from '../core/text/json.ts'
 import type { Runbook } from '../operate/runbook/runbook.ts'
 
 /**
@@ -47,10 +48,5 @@ interface ValuesAnalysis {
   /** The overrides merged with the chart defaults. */
   readonly effectiveValues: JsonObject
   readonly manifests: readonly Manifest[]
-  readonly findings: readonly {
-    readonly rule: string
-    readonly paths: readonly Path[]
-    readonly title: string
-    readonly message: string
-  }[]
+  readonly findings: readonly Pick<Finding, 'rule' | 'paths' | 'title' | 'message' | 'traits'>[]
 }

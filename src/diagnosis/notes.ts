@@ -45,11 +45,6 @@ export function listRemarksOnCause(
 }
 
 const timeoutPattern = /i\/o timeout|timed out|deadline ?exceeded|Client\.Timeout|Gateway Time-?out/i
-/**
- * Matches the IDs of the lint rules that report traffic which a network policy blocks. The rules
- * `netpol-cni…` and `netpol-private-nodes…` report something else.
- */
-const blockedTrafficRuleIdPattern = /^(?:netpol-(?!cni|private-nodes)|isolation-blocks-)/
 
 /**
  * If the pasted text has a timeout, lists what the network policy in the user's values blocks. A policy drops
@@ -58,7 +53,7 @@ const blockedTrafficRuleIdPattern = /^(?:netpol-(?!cni|private-nodes)|isolation-
 export function explainPolicyTimeouts(input: DiagnosisInput): readonly string[] {
   if (!input.valuesAnalysis || !timeoutPattern.test(input.text)) return []
   return input.valuesAnalysis.findings
-    .filter(({ rule }) => blockedTrafficRuleIdPattern.test(rule))
+    .filter(({ traits }) => traits?.causesTimeouts)
     .map(
       ({ rule, title, message }) =>
         t`The network policy of your file may cause timeouts. ${title} (${rule}): ${message}`,

@@ -71,6 +71,12 @@ function pickValuesAnalysis(view: DerivedView): NonNullable<DiagnosisInput['valu
   return {
     effectiveValues: view.effectiveValues,
     manifests: view.manifests,
-    findings: allFindings.map(({ rule, paths, title, message }) => ({ rule, paths, title, message })),
+    findings: allFindings.map(({ rule, paths, title, message, traits = {} }) => ({
+      rule,
+      paths,
+      title,
+      message,
+      traits,
+    })),
   }
 }
