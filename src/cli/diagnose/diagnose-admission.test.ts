@@ -114,3 +114,11 @@ test.each([
 ])('a pod of somebody else leads to no setting: %s', async (event) =>
   expect((await diagnose(`Warning ${event} ${deny('Add the label team.')}`)).paths).toEqual([]),
 )
+
+test('a denial without a rule is not blamed on the trial', async () => {
+  const { out } = await tryRun(['diagnose', '-', '-f', 'v.yaml'], {
+    '-': 'The pods "shop-trial-coredns-3of5" is invalid: admission webhook "a" denied the request:',
+    'v.yaml': 'controlPlane: {coredns: {overwriteManifests: "kind: Deployment"}}',
+  })
+  expect(out).toContain('An admission webhook of the host cluster forbids this')
+})

@@ -91,7 +91,7 @@ export function adviseOnRejections(
     setting: path
       ? buildSettingAtFault(path, isManifest(path) ? null : input.values, options.findSettingVersions)
       : null,
-    isOnlyTrialRejected: remedies.every((remedy) => 'isOnlyTrial' in remedy),
+    isOnlyTrialRejected: remedies.length > 0 && remedies.every((remedy) => 'isOnlyTrial' in remedy),
   }
 }
 
