@@ -99,9 +99,7 @@ async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<Diagn
   }
   const pastedFile = await readPathOrText(io, request.text)
   if (pastedFile.encoding === null) throw new UsageError(`${pastedFile.name} is not a text file`)
-  const loadedRelease = await loadReleaseFromValuesFiles(request, io, {
-    isTrial: readTrialAnswer(pastedFile.text) !== null,
-  })
+  const loadedRelease = await loadReleaseFromValuesFiles(request, io, pastedFile.text)
   // Tells the user about problems in the values files, such as a duplicate key or invalid YAML.
   if (loadedRelease) printRemarksAndGetRelease(io, loadedRelease.inputFiles, loadedRelease.importResult)
 
@@ -122,7 +120,7 @@ async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<Diagn
 async function loadReleaseFromValuesFiles(
   request: DiagnoseRequest,
   io: ReadingIo,
-  { isTrial }: { readonly isTrial: boolean },
+  pastedText: string,
 ): Promise<LoadedRelease | null> {
   if (!request.file) return null
   // The release gets no default name or namespace, because the pasted text may supply them.
@@ -130,7 +128,7 @@ async function loadReleaseFromValuesFiles(
   // A header comment at the top of a values file can state the chart version. We ignore that comment, because
   // an outdated version would rule out true causes and appear in the commands that we suggest. A trial,
   // however, was rendered with that version.
-  const loadOptions = { ...request, ignoresHeader: !isTrial }
+  const loadOptions = { ...request, ignoresHeader: readTrialAnswer(pastedText) === null }
   return loadRelease(io, loadOptions, noDefaultNames)
 }
 

@@ -11,8 +11,12 @@ export const denialPattern =
 const maxErrorLines = 300
 export const maxErrorLength = 20_000
 
+export const rejectionStartPattern =
+  /Error from server|error when creating "|The \w+ "[^"]{1,100}" is invalid/
+
 const otherOutputPatterns: readonly RegExp[] = [
-  /Error from server|error when creating "|The \w+ "[^"]{1,100}" is invalid|server-side apply failed/,
+  rejectionStartPattern,
+  /server-side apply failed/,
   /^\s*(?:\* (?!spec|metadata)|Error: |Warning: |\{"(?:level|ts)"|\d{4}-\d\d-\d\d[ T]|[EIW]\d{4} )/,
   /(?:^|\s)(?:Warning|Normal)\s+[A-Z]\w+\s/,
   /^(?:NAME|NAMESPACE|LAST SEEN|Name:|Resources) {2}/,

@@ -6,7 +6,7 @@ import {
 } from '../../core/cluster/topology/trial/names.ts'
 import { cleanPastedOutput } from '../../core/text/paste/clean-output.ts'
 import { joinErrorLines } from '../admission/join-error.ts'
-import { classifyKind, findDeniedObject, takeErrorLines } from '../evidence/denials.ts'
+import { classifyKind, findDeniedObject, rejectionStartPattern, takeErrorLines } from '../evidence/denials.ts'
 
 // Reads what kubectl prints for the trial: a line for each accepted object, and an error for each other one.
 
@@ -33,7 +33,6 @@ export interface TrialAnswer {
 
 const createdPattern =
   /(?:^|\s)(?<kind>pod|persistentvolumeclaim|[a-z]+(?=\.))(?:\.apps|\.batch|\.rbac\.authorization\.k8s\.io)?\/[a-z\d-]+(?: c|\s*$)/
-const rejectionStartPattern = /Error from server|error when creating "|The \w+ "[^"]{1,100}" is invalid/
 
 /** Several runs of a large release, but not a whole log. */
 const maxEntries = 300
