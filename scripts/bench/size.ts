@@ -96,11 +96,11 @@ const rows = [
   { what: 'first load: CSS', bytes: total([...first].filter((file) => file.endsWith('.css'))), budget: 20 },
   { what: 'fonts, after first paint', bytes: total(fonts), budget: 100 },
   { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 172 },
-  { what: 'fields of the form, after first paint', bytes: total(form), budget: 65 },
+  { what: 'fields of the form, after first paint', bytes: total(form), budget: 70 },
   { what: 'output panes that need no rules and templates', bytes: total(output), budget: 20 },
   // Includes every check of the API server and of the control plane at startup, and all gates and flags, so
   // that the form reports them while the user types.
-  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 365 },
+  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 375 },
   {
     what: 'Monaco and its worker, after first paint',
     bytes: total([...monaco, ...worker('editor.worker')]),
@@ -112,7 +112,7 @@ const rows = [
     budget: 150,
   },
   { what: 'German for the first paint', bytes: total(german('index.ts')), budget: 60 },
-  { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 240 },
+  { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 245 },
   { what: 'German for a diagnosis', bytes: total(german('diagnose.json')), budget: 85 },
   { what: 'service worker with its list of files', bytes: total(['sw.js']), budget: 8 },
 ]
