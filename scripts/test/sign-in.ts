@@ -231,7 +231,23 @@ async function play(
     await sh(`kubectl --kubeconfig=oidc.kubeconfig auth can-i '*' '*'`),
     'yes',
   )
+  await checkCaOfInsecureExport(effectiveValues, config)
   await stop()
+}
+
+async function checkCaOfInsecureExport(values: JsonObject, config: Config): Promise<void> {
+  const { name, namespace } = config.release
+  const steps = buildOidcKubeconfigSteps({ ...values, exportKubeConfig: { insecure: true } }, config)
+  for (const keys of ['ca.crt=oidc-ca.crt', 'ca.crt=tls.crt,server-ca.crt=oidc-ca.crt']) {
+    await sh(`kubectl create secret generic ${name}-certs --namespace=${namespace} --from-file=${keys}`)
+    await sh(steps.flatMap((step) => step.commands).join('\n'))
+    check(
+      `users get the server's CA from ${keys}`,
+      await sh('cat cluster-ca.crt'),
+      await sh('cat oidc-ca.crt'),
+    )
+    await sh(`kubectl delete secret ${name}-certs --namespace=${namespace}`)
+  }
 }
 
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => void stop().then(() => process.exit(1)))

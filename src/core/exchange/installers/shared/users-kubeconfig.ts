@@ -95,15 +95,16 @@ function formatNote(values: JsonObject, serverUrl: string | null): string {
 
 /** Only the host cluster has these Secrets, so the wrong context gives an error instead of another CA. */
 function buildSaveCaCommand(values: JsonObject, { name, namespace }: Release): PrintedCommand {
-  // vCluster leaves the CA out of an insecure kubeconfig.
-  const [secret, key] = read.isTrue(values, splitDottedPath('exportKubeConfig.insecure'))
-    ? [`${name}-certs`, 'ca.crt']
-    : [`vc-${name}`, 'certificate-authority']
+  // vCluster leaves the CA out of an insecure kubeconfig. After a migration from k3s, `ca.crt` signs only
+  // clients.
+  const [secret, lookup] = read.isTrue(values, splitDottedPath('exportKubeConfig.insecure'))
+    ? [`${name}-certs`, 'or (index .data "server-ca.crt") (index .data "ca.crt")']
+    : [`vc-${name}`, 'index .data "certificate-authority"']
   return buildShellCommand(
     'kubectl get',
     `secret/${secret}`,
     ['--namespace', namespace],
-    ['--output', `go-template={{index .data "${key}" | base64decode}}`],
+    ['--output', `go-template={{${lookup} | base64decode}}`],
     redirectToFile(clusterCaFile),
   )
 }
