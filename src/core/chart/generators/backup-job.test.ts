@@ -34,7 +34,7 @@ test.each<[BackupSettingName, string[], string[]]>([
     ['http://minio', 'https://s3.example:9000/'],
     ['https://a:b@c', 'https://a/b', 'minio', ' http://a'],
   ],
-  ['region', ['eu-central-1'], ['eu {{ 1']],
+  ['region', ['eu-central-1', 'RegionOne'], ['eu {{ 1', 'A1'.repeat(10)]],
   ['secret', ['k', 'backup.keys-1'], ['-keys', 'keys-', 'a}b']],
 ])(
   '%s is written, read and emptied again, and rejects what would break the job',

@@ -51,7 +51,8 @@ export const backupSettingPatterns: Readonly<Record<BackupSettingName, RegExp>> 
   size: /^(?:[1-9]\d{0,5}[GT]i)?$/,
   bucket: /^(?:s3:\/\/[a-z0-9][-.a-z0-9]+(?:\/[-\w.]+)*\/?)?$/,
   endpoint: /^(?:https?:\/\/[-\w.]+(?::\d{1,5})?\/?)?$/,
-  region: /^[-a-z0-9]{0,40}$/,
+  // OpenStack has `RegionOne`. With capitals, a text of 20 characters may be an access key.
+  region: /^(?:[-a-z0-9]{0,40}|[-A-Za-z0-9]{1,19})$/,
   secret: /^(?:[a-z0-9](?:[-.a-z0-9]*[a-z0-9])?)?$/,
 }
 
