@@ -125,9 +125,10 @@ async function recover(first: Stage, accident: Accident): Promise<void> {
     throw new Error(`${when}, the control plane has ${lacksCertificates ? 'the old' : 'new'} certificates`)
   if (job && !(await runJob(stage)).hasSucceeded) throw new Error(`${when}, the backup job fails`)
   if (lacksObjects) {
+    // The job keeps one backup and has run again, so only the local copy is left.
     const wayBack =
       job?.store === 'sqlite'
-        ? runbook.listCommands('restore-scheduled')
+        ? runbook.listCommands('restore-scheduled').filter((script) => !script.includes('backup-reader'))
         : (await readRunbook(stage)).listCommands('restore')
     await followBlocks(stage.terminal, wayBack, safetyBackup)
     await judge.expectData('after the way back', newest)

@@ -21,6 +21,7 @@ interface Knowledge {
 }
 
 const readName = (row: string) => row.split(' ')[0] ?? ''
+const findNewestCopy = (output: string) => output.match(/^\.\/\S+$/gm)?.at(-1)
 
 /** Runs each script twice, unless it is interrupted anyway. Returns the output of all runs. */
 async function runBlock(stage: Stage, text: string, { backup, isInterrupted }: Knowledge): Promise<string> {
@@ -82,16 +83,11 @@ export async function followSequence(
     if (step === 7) {
       const { backup, failure } = await followBlocks(terminal, [text], safetyBackup)
       if (failure) throw new Error(`the backup of the surviving store failed with ${failure}`)
-      safetyBackup ??=
-        backup ??
-        terminal
-          .lastOutput()
-          .match(/(?<=^\.\/\S+\/)\S+$/gm)
-          ?.at(-1)
+      safetyBackup = findNewestCopy(terminal.lastOutput()) ?? safetyBackup ?? backup
       continue
     }
     output = await runBlock(stage, text, knowledge)
-    if (step === 1) knowledge.backup = output.match(/^\.\/\S+$/gm)?.at(-1)
+    if (step === 1) knowledge.backup = findNewestCopy(output)
     if (block.title === 'List the volumes of the namespace')
       rows = output.split('\n').filter((row) => knowledge.oldVolumes.includes(readName(row)))
   }
