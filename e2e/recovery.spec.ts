@@ -45,11 +45,15 @@ test('a pasted error leads to the recovery of that namespace, with one branch at
   await expect(steps).toHaveCount(2)
   await page.getByRole('radio', { name: 'No', exact: true }).check()
   await expect(steps).toHaveText([/Copy/, /Choose/, /Prepare/, /Install/, /Restore/])
+  await expect(main.locator('pre:visible')).toHaveText(["HOST_CONTEXT='CONTEXT'"])
+  await steps.getByText('Install again').click()
+  await main.getByText('Step 2, continued').press('Enter')
   await expect(main.locator('pre:visible', { hasText: 'helm install' })).toContainText(/0\.36\.0.*payments/s)
   await expect(main.getByText('Reserve the chosen volumes')).toBeVisible()
 
   await page.emulateMedia({ media: 'print' })
   await expect(steps).toHaveCount(9)
+  await expect(main.getByText('All changes since that backup are lost')).toBeVisible()
   await page.emulateMedia({ media: 'screen' })
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Download Markdown' }).click()
@@ -60,6 +64,7 @@ test('a pasted error leads to the recovery of that namespace, with one branch at
   await expect(steps.last()).toHaveText('Check the surviving store')
   await page.getByRole('checkbox', { name: /still missing/ }).check()
   await expect(steps).toHaveCount(9)
+  for (const step of (await steps.all()).slice(1)) await step.click()
   for (const [colorScheme, width] of looks) {
     await page.emulateMedia({ colorScheme })
     await page.setViewportSize({ width, height: 900 })
@@ -115,9 +120,13 @@ test('without the values file, the URL of a bucket leads to the restore of one o
   await confirmation.check()
 
   await page.getByRole('radio', { name: /S3 bucket/ }).check()
-  await page.getByLabel('Bucket URL').fill('s3://acme/$(id)')
+  await page.getByLabel('Bucket URL').pressSequentially('s3://acme/$(id)')
+  await expect(main.getByRole('alert')).toBeHidden()
+  await page.keyboard.press('Tab')
   await expect(page.getByLabel('Bucket URL')).toHaveAccessibleDescription(/Enter a URL/)
   await expect(main).not.toContainText('rclone copy')
+  await page.getByLabel('Bucket URL').fill('s3://acme/backups/payments/shop-20270101-030000.db')
+  await expect(main).toContainText('enter s3://acme/backups.')
   await page.getByLabel('Bucket URL').fill('s3://acme/backups')
   await page.getByLabel('S3 server').pressSequentially('https://s3.corp.example')
   await page.getByRole('radio', { name: 'No', exact: true }).check()
@@ -127,9 +136,10 @@ test('without the values file, the URL of a bucket leads to the restore of one o
   await expect(confirmation).toBeChecked()
   await expect(steps).toHaveText([/Copy/, /Choose/, /Prepare/, /Install/, /Restore/])
   await expect(main).toContainText(
-    /rclone copy :s3:acme\/backups\/payments\/ \.\/payments-backups.*--s3-endpoint=https:\/\/s3\.corp\.example/s,
+    /rclone copy :s3:acme\/backups\/payments\/[\s\\]+\.\/payments-backups.*--s3-endpoint=https:\/\/s3\.corp\.example/s,
   )
-  await expect(main.getByText('./payments-backups/shop-DATE-TIME.db')).toBeVisible()
+  await steps.last().click()
+  await expect(main.getByText(/payments-backups\/s3-acme-backups-\w+\/shop-DATE-TIME\.db/)).toBeVisible()
   await expect(main.getByText('Stop etcd, replace its data with the snapshot')).toBeVisible()
   await expect(main).toContainText('etcdutl snapshot restore "$BACKUP"')
   await expect(main).not.toContainText('the name that the backup printed')

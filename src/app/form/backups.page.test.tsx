@@ -86,6 +86,13 @@ test('the missing bucket of etcd backups is counted on Persistence', async () =>
   ])
 })
 
+test('Install warns about a shared bucket URL, outside its folds', async () => {
+  const { user, step } = await open()
+  await user.click(answer('S3', 'Scheduled backups'))
+  await step(/^Install/)
+  expect((await screen.findByText(/delete each other's backups/)).closest('details')).toBeNull()
+})
+
 test('a backup job that cannot work can only be turned off, and the control says why', async () => {
   const manifestsTemplate = buildBackupJobManifest({ ...defaultBackupJob, store: 'sqlite' })
   const { user } = await open({

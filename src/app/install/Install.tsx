@@ -16,7 +16,7 @@ import { SummaryFold } from '../summary/Summary.tsx'
 import { InstallOptions } from './InstallOptions.tsx'
 import styles from './Install.module.css'
 import { InstallSteps } from './InstallSteps.tsx'
-import { ClassesToCreate, RemainingFindings, ValuesToFillIn } from './InstallNotices.tsx'
+import { ClassesToCreate, RemainingFindings, SharedBucketNotice, ValuesToFillIn } from './InstallNotices.tsx'
 import { messages } from './messages.ts'
 import { RequiredPrograms } from './RequiredPrograms.tsx'
 import { InstallHelp, NotesAndDownloads } from './InstallHelp.tsx'
@@ -80,6 +80,7 @@ function NewClusterContent(): React.JSX.Element {
     <>
       {areOutputsReady && <RemainingFindings />}
       <ValuesToFillIn />
+      <SharedBucketNotice />
       {areOutputsReady ? <InstallInstructions formatId={formatId} /> : busyPlaceholder}
     </>
   )

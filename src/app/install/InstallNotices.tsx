@@ -1,4 +1,10 @@
-import { diffValues, type Finding, type JsonObject, listActionableFindings } from '../../core/index.ts'
+import {
+  diffValues,
+  type Finding,
+  type JsonObject,
+  listActionableFindings,
+  readBackupJobSettings,
+} from '../../core/index.ts'
 import { listHostRemedies } from '../../core/exchange/installers/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Panel, StatusText } from '../../ui/Panel.tsx'
@@ -11,6 +17,7 @@ import { useExportOptions } from '../base/export/export-options.ts'
 import styles from './Install.module.css'
 import { HostSetupCommands } from './Checklist.tsx'
 import { messages } from './messages.ts'
+import { t } from '../../i18n/index.ts'
 
 // The notices at the top of the wizard's last step. They say what the user should do before running the
 // commands.
@@ -56,6 +63,17 @@ export function ValuesToFillIn(): React.JSX.Element | null {
           {help && `: ${help}`}
         </p>
       ))}
+    </Panel>
+  )
+}
+
+/** No rule can find this fault, because the values do not show on which host clusters they are used. */
+export function SharedBucketNotice(): React.JSX.Element | null {
+  const hasBucket = useWizard(({ view }) => readBackupJobSettings(view.effectiveValues)?.storage === 's3')
+  if (!hasBucket) return null
+  return (
+    <Panel className={styles['notice']}>
+      <p>{t`Each host cluster needs its own bucket URL. Virtual clusters with the same name, namespace and URL delete each other's backups.`}</p>
     </Panel>
   )
 }

@@ -21,6 +21,7 @@ import styles from './OpenExisting.module.css'
 import { type ReleaseDetailsState, useReleaseDetailsForm } from './release-details-form.ts'
 import { useIsOpeningForRecovery } from '../base/routing/recovery.ts'
 import { StackedTextField } from '../base/components/StackedTextField.tsx'
+import { LostVersionHelp } from '../base/components/LostVersionHelp.tsx'
 
 // The form that appears after a text was imported. It asks for the details of the running release that the
 // text lacks, such as its version and name, and lists what the import has left out or changed.
@@ -125,6 +126,7 @@ function MissingDetailFields({ imported, form }: MissingDetailFieldsProps): Reac
       </div>
       {form.isPrefilled && <p>{messages.prefilledFromCommentsHint()}</p>}
       {!form.hasNameAndNamespace && <p>{messages.missingNamesHint()}</p>}
+      {lacksVersion && isReleaseLost && <LostVersionHelp />}
       {lacksVersion && !isReleaseLost && (
         <div>
           <p>{messages.versionHelp()}</p>

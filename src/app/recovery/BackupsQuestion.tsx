@@ -5,7 +5,7 @@ import type { BackupLocation } from '../../operate/runbook/runbook.ts'
 import { Panel } from '../../ui/Panel.tsx'
 import { type RecoveryAnswers, updateRecovery, useRecovery } from '../base/routing/recovery.ts'
 import styles from './Recovery.module.css'
-import { StackedTextField } from '../base/components/StackedTextField.tsx'
+import { AnswerField } from './AnswerField.tsx'
 
 // Asks where the backups are. The answer selects commands, and changes no values.
 
@@ -61,33 +61,42 @@ export function BackupsQuestion({
 
 function BucketFields(): React.JSX.Element {
   const answers = useRecovery()
+  const jobUrl = guessJobUrl(answers)
   const bindField = (field: (typeof bucketFields)[number], error: string) => ({
     value: answers[field],
     error: answers[field] === '' || backupSettingPatterns[field].test(answers[field]) ? null : error,
-    onChange: ({ target }: React.ChangeEvent<HTMLInputElement>) =>
-      updateRecovery({ [field]: target.value.trim() }),
+    onChange: (text: string) => updateRecovery({ [field]: text }),
   })
   return (
     <>
       <p>{t`Enter the URL that the backup job had, without its subfolder "${answers.namespace}". For Amazon S3, leave the server empty.`}</p>
       <div className={styles['names']}>
-        <StackedTextField
+        <AnswerField
           label={t`Bucket URL`}
           placeholder="s3://BUCKET/FOLDER"
           {...bindField('bucket', t`Enter a URL such as s3://my-bucket/backups.`)}
         />
-        <StackedTextField
+        <AnswerField
           label={t`S3 server`}
           {...bindField(
             'endpoint',
             t`Enter a URL such as https://s3.corp.example, without a login or a path.`,
           )}
         />
-        <StackedTextField
-          label={t`Region`}
-          {...bindField('region', t`Enter a region such as eu-central-1.`)}
-        />
+        <AnswerField label={t`Region`} {...bindField('region', t`Enter a region such as eu-central-1.`)} />
       </div>
+      {jobUrl && (
+        <p>{t`This looks like the subfolder or one of its files. If no backup is found, enter ${jobUrl}.`}</p>
+      )}
     </>
   )
+}
+
+/** This is only a guess, because the job's own URL may end in the namespace too. */
+function guessJobUrl({ bucket: url, namespace }: RecoveryAnswers): string | null {
+  if (!backupSettingPatterns.bucket.test(url)) return null
+  const [, bucket, ...path] = url.split('/').filter(Boolean)
+  const folders = /\.(?:db|tar\.gz)$/.test(url) ? path.slice(0, -1) : [...path]
+  if (folders.at(-1) === namespace) folders.pop()
+  return folders.length < path.length ? `s3://${[bucket, ...folders].join('/')}` : null
 }

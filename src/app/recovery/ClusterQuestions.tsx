@@ -13,7 +13,8 @@ import type { WizardState } from '../base/state/wizard-state.ts'
 import { enterValuesAgain, hashInstallation, leaveForForm, type ValuesStatus } from './lost-values.ts'
 import styles from './Recovery.module.css'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
-import { StackedTextField } from '../base/components/StackedTextField.tsx'
+import { LostVersionHelp } from '../base/components/LostVersionHelp.tsx'
+import { AnswerField } from './AnswerField.tsx'
 
 // The two questions that come before the steps of a recovery: which cluster is lost, and with which values.
 
@@ -52,11 +53,11 @@ function NameField({
   const text = useRecovery((answers) => answers[field])
   const parsed = parseDnsLabel(text)
   return (
-    <StackedTextField
+    <AnswerField
       label={label}
       value={text}
       error={parsed.ok || text === '' ? null : parsed.reason}
-      onChange={({ target }) => setLostCluster({ [field]: target.value.trim() })}
+      onChange={(name) => setLostCluster({ [field]: name })}
     />
   )
 }
@@ -99,6 +100,7 @@ export function ValuesQuestion({ state, status }: ValuesQuestionProps): React.JS
           <Button onClick={() => leaveForForm('install')}>{t`Review and download them`}</Button>
         )}
       </div>
+      {needsConfirmation && <LostVersionHelp />}
       {needsConfirmation && (
         <label className={styles['check']}>
           <input

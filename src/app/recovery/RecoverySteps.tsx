@@ -21,6 +21,7 @@ import { RunbookBlocks } from '../runbook/RunbookBlocks.tsx'
 import { leaveForForm } from './lost-values.ts'
 import styles from './Recovery.module.css'
 import { BackupsQuestion, parseBackupLocation } from './BackupsQuestion.tsx'
+import { FoldedSteps } from './FoldedSteps.tsx'
 
 // The steps of a recovery. The screen shows those for the user's answers, and print and Markdown have all.
 
@@ -53,14 +54,15 @@ export function RecoverySteps({ state }: { readonly state: WizardState }): React
         <Button size="small" onClick={() => window.print()}>{t`Print`}</Button>
         {describeRequiredShell()}
       </div>
-      {parts.map(({ blocks, outcomes, reveals, locationChoices = [] }, index) => {
+      {parts.map((part, index) => {
+        const { outcomes, reveals, locationChoices = [] } = part
         const isReached = openQuestionIndex < 0 || index <= openQuestionIndex
         const isShown = isReached && (outcomes?.some((needed) => needed === outcome) ?? true)
         return (
           // Parts have no other identity than their position.
           // oxlint-disable-next-line react/no-array-index-key
           <Fragment key={index}>
-            <RunbookBlocks title={title} blocks={blocks} isOnlyPrinted={!isShown} />
+            <FoldedSteps part={part} isOnlyPrinted={!isShown} />
             {locationChoices.length > 0 && <BackupsQuestion choices={locationChoices} />}
             {reveals === 'survival' && isShown && <SurvivalQuestion outcome={outcome} />}
             {reveals === 'completeness' && isShown && <CompletenessQuestion outcome={outcome} />}
@@ -76,6 +78,7 @@ function SurvivalQuestion({ outcome }: { readonly outcome: string }): React.JSX.
   return (
     <Panel className={styles['question']}>
       <b id={id}>{t`Did the backing store survive?`}</b>
+      <p>{t`The list in step 2 shows it.`}</p>
       <SegmentedControl
         name={id}
         labelledBy={id}

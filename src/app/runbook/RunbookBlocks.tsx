@@ -52,13 +52,7 @@ interface BlockProps {
 }
 
 function Block({ block, chapterTitle }: BlockProps): React.JSX.Element {
-  if (block.kind === 'text' && block.stepNumber !== undefined)
-    return (
-      <h3 className={styles['stepTitle']}>
-        <span className={styles['stepNumber']} />
-        {block.text}
-      </h3>
-    )
+  if (block.kind === 'text' && block.stepNumber !== undefined) return <StepHeading title={block.text} />
   if (block.kind === 'text')
     return (
       <p>
@@ -71,6 +65,15 @@ function Block({ block, chapterTitle }: BlockProps): React.JSX.Element {
   // A script without a title stays open: under the chapter's title, several scripts would look the same.
   const fold = foldIfLong(block)
   return fold ? <FoldedScript {...block} {...fold} /> : <CommandBlock {...block} />
+}
+
+export function StepHeading({ title }: { readonly title: string }): React.JSX.Element {
+  return (
+    <h3 className={styles['stepTitle']}>
+      <span className={styles['stepNumber']} />
+      {title}
+    </h3>
+  )
 }
 
 function WarningBlock({ text }: { readonly text: string }): React.JSX.Element {

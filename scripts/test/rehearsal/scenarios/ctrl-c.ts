@@ -14,7 +14,7 @@ export const inBashAndZsh = <Kind extends Store>(
   (['bash', 'zsh'] as const).map((shell) => ({ id: `ctrl-c/${id}/${shell}`, shell, play }))
 
 /** Finished backups, their values, and the cache with which the rehearsal's own kubectl starts. */
-const expectedFile = /(?:^|-backups\/)\w+-\d{8}-\d{6}\.[\w.-]+$|^values\.yaml$|^shop:|^tsx-/
+const expectedFile = /(?:^|-backups\/[^/]+\/)\w+-\d{8}-\d{6}\.[\w.-]+$|^values\.yaml$|^shop:|^tsx-/
 
 /** No private key may be left, and no part of a backup. */
 export function expectNoLeftovers({ directory, release }: Stage, when: string): void {

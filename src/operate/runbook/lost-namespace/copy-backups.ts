@@ -6,15 +6,14 @@ import {
   type PrintedCommand,
   redirectToFile,
   type ShellOption,
+  type ShellWord,
   wordWithShellVariables,
 } from '../../../core/text/shell/command.ts'
 import {
   assignShellVariable,
   buildFailFastSubshell,
   buildLoopOverVariable,
-  buildShellAssertion,
   indentCommands,
-  pipeCommands,
   prependShellCheck,
   shellCode,
 } from '../../../core/text/shell/compose.ts'
@@ -41,6 +40,7 @@ import {
 } from './backup-location.ts'
 import { chooseS3Provider } from '../../../core/chart/generators/backup-job.ts'
 import { describeOciDownload } from '../stores/snapshot-archive.ts'
+import { buildListCopiesCommands, getBucketCopiesFolder, getCopiesFolder } from './local-copies.ts'
 
 // Copies all scheduled backups to the user's machine. Nothing of the release may exist at that point, not
 // even the service account of the job.
@@ -75,40 +75,15 @@ export function buildCopyBackupsBlocks(
   return [copyByHand, ...downloadHelp, storeCheck]
 }
 
-/** Says which file to put into `$BACKUP`. */
-export function describeFileToRestore(context: RunbookContext, location: BackupLocation | null): string {
-  const file = `${context.config.release.name}-DATE-TIME${context.topology.store === 'sqlite' ? '.tar.gz' : '.db'}`
-  return location?.kind === 'bucket' || location?.kind === 'volume'
-    ? t`Replace NAME with a path that step 1 printed: the newest ${`${getLocalFolder(context)}/${file}`} from before the deletion. Its time is in UTC. The file of a manual backup works too.`
-    : t`Replace NAME with the path of your newest backup from before the deletion, such as ${`./${file}`}.`
-}
-
-const getLocalFolder = ({ config }: RunbookContext): string => `./${config.release.namespace}-backups`
-
-const buildPrivateFolderCommands = (context: RunbookContext): readonly PrintedCommand[] => [
-  shellCode`umask 077`,
-  buildShellCommand('mkdir -p', getLocalFolder(context)),
-]
-
-function buildListCopiesCommand(context: RunbookContext): PrintedCommand {
-  const findFiles = buildShellCommand('find', getLocalFolder(context))
-  return buildShellAssertion(
-    pipeCommands(findFiles, shellCode`sort`, buildShellCommand('grep -E', '[.](db|tar[.]gz)$')),
-    'no backup was found.',
-  )
-}
-
 const buildCopyBlock = (script: PrintedCommand): RunbookBlock =>
   runbookBlock.titledCommand(
     t`Copy all scheduled backups`,
     script,
-    t`You should see the copies, with the time in UTC in their names. They contain all Secrets: keep them out of Git.`,
+    t`You should see the backups, newest last, with the time in UTC. Ignore lines with "Other file". Backups contain all Secrets: keep them out of Git.`,
   )
 
-function buildBucketBlocks(
-  context: RunbookContext,
-  { url, endpoint, region, provider = chooseS3Provider(endpoint) }: BackupBucket,
-): readonly RunbookBlock[] {
+function buildBucketBlocks(context: RunbookContext, bucket: BackupBucket): readonly RunbookBlock[] {
+  const { url, endpoint, region, provider = chooseS3Provider(endpoint) } = bucket
   if (url === '')
     return [
       runbookBlock.text(t`Complete the fields of the bucket to get the command that copies its backups.`),
@@ -116,10 +91,12 @@ function buildBucketBlocks(
   const serverOptions = Object.entries({ provider, endpoint, region })
     .map(([name, value]): ShellOption => [`--s3-${name}`, value])
     .filter(([, value]) => value !== '')
+  const { namespace } = context.config.release
+  const folder = getBucketCopiesFolder(context, bucket)
   const copyCommand = buildShellCommand(
     'rclone copy',
-    formatRcloneFolder(url, context.config.release.namespace),
-    getLocalFolder(context),
+    formatRcloneFolder(url, namespace),
+    folder,
     ...serverOptions,
     ['--s3-env-auth'],
     // With KMS, an ETag is not a checksum. The restore verifies the file.
@@ -127,14 +104,22 @@ function buildBucketBlocks(
   )
   return [
     runbookBlock.introduction(
-      t`Your machine needs rclone, and a login that may read the bucket: AWS_PROFILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Any other S3 client works too.`,
+      t`rclone needs a login that may read the bucket: AWS_PROFILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.`,
     ),
     buildCopyBlock(
       buildFailFastSubshell(
-        ...buildPrivateFolderCommands(context),
+        shellCode`umask 077`,
+        buildShellCommand('mkdir -p', folder),
         copyCommand,
-        buildListCopiesCommand(context),
+        ...buildListCopiesCommands(
+          context,
+          folder,
+          `Check the name, and use the bucket URL of the job, without its subfolder ${namespace} or a file name.`,
+        ),
       ),
+    ),
+    runbookBlock.text(
+      t`If another host cluster used the same name, namespace and URL, the list also has its backups.`,
     ),
   ]
 }
@@ -150,15 +135,17 @@ function buildVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const podSpec = detachFromRelease(context, cronJob.podSpec)
   const reader = buildReaderPod(context, { ...cronJob, podSpec }, wordWithShellVariables('$claim'))
   const findVolumes = buildFindVolumesCommand(context, [jobClaim, copyClaim])
+  const folder = concatShellWords(`${getCopiesFolder(context)}/`, volume)
   const cleanUp = [
     reader.deleteCommand,
     kubectl(context, 'delete', `pvc/${copyClaim}`, ['--ignore-not-found']),
   ]
   const script = runWithWorkFolder(
-    ...buildPrivateFolderCommands(context),
+    shellCode`umask 077`,
     ...buildEnsureNamespaceCommands(context),
     ...cleanUp,
     assignShellVariable('volumes', findVolumes),
+    shellCode`folders=`,
     buildLoopOverVariable(
       'volume',
       'volumes',
@@ -166,10 +153,11 @@ function buildVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
       assignShellVariable('phase', buildReadVolumeCommand(context, volume, '.status.phase')),
       shellCode`if test "$claim,$phase" != ${`${jobClaim},Bound`}; then${indentCommands(buildBindCommands(context, copyClaim))}fi`,
       ...reader.startCommands,
-      ...buildDownloadCommands(context, reader.kindAndName),
+      ...buildDownloadCommands(context, reader.kindAndName, folder),
+      shellCode`folders="$folders "${folder}`,
       ...cleanUp,
     ),
-    buildListCopiesCommand(context),
+    ...buildListCopiesCommands(context, { shellText: '$(echo "$folders")' }, 'Check the context of kubectl.'),
   )
   return [
     runbookBlock.introduction(
@@ -219,18 +207,23 @@ function buildBindCommands(context: RunbookContext, name: string): readonly Prin
   ]
 }
 
-function buildDownloadCommands(context: RunbookContext, pod: string): readonly PrintedCommand[] {
+function buildDownloadCommands(
+  context: RunbookContext,
+  pod: string,
+  folder: ShellWord,
+): readonly PrintedCommand[] {
   const file = wordWithShellVariables('$file')
   const download = getWorkFilePath('download')
   const { listBackupsCommand, printBackupCommand } = buildVolumeReaderCommands(file)
   return [
+    buildShellCommand('mkdir -p', folder),
     assignShellVariable('files', kubectl(context, 'exec', pod, listBackupsCommand)),
     buildLoopOverVariable(
       'file',
       'files',
       shellCode`case "$file" in */*) continue ;; *.db | *.tar.gz) ;; *) continue ;; esac`,
       kubectl(context, 'exec', pod, printBackupCommand, redirectToFile(download)),
-      buildShellCommand('mv', download, concatShellWords(`${getLocalFolder(context)}/`, file)),
+      buildShellCommand('mv', download, concatShellWords(folder, '/', file)),
     ),
   ]
 }

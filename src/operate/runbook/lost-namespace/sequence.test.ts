@@ -6,6 +6,7 @@ import { runbookCase } from '../runbook-case.fixture.ts'
 import { buildRecovery } from '../runbook.ts'
 import { type BackupLocation, resolveVolumeJob } from './backup-location.ts'
 import { type JsonObject, asList } from '../../../core/text/json.ts'
+import tools from '../../../core/text/shell/tools.json'
 
 /**
  * The volume `old.CLAIM` is from that claim. A claim has `$BOUND.CLAIM`, and the old one once it is
@@ -171,3 +172,60 @@ test('without a job, the volume is read with the claim, user and image that the 
   })
   expect(job.podSpec['volumes']).toContainEqual(asList(volumes)[0])
 })
+
+async function buildCopyScript(answer: BackupLocation) {
+  const blocks = buildRecovery(await factsOf({}), answer).flatMap((part) => part.blocks)
+  return commandsIn(blocks).find((script) => script.includes('no backup was found')) ?? ''
+}
+
+/** The bucket or each volume has the files in `$FILES`. */
+const copyStandIns = {
+  find: 'real find "$@"',
+  rclone: 'for file in $FILES; do mkdir -p "$(dirname "$3/$file")"; : > "$3/$file"; done',
+  kubectl: `case "$*" in
+    config*) echo CONTEXT ;;
+    'get pv --'*) echo "$VOLUME" ;;
+    *'ls /backups') echo "$FILES" ;;
+  esac`,
+}
+const [older, newer] = ['shop-20270101-030000.tar.gz', 'shop-20270102-030000.db']
+
+test.each<{ source: string; wrong: BackupLocation; right: BackupLocation }>([
+  { source: 'URL', wrong: { ...bucket, url: 's3://old-a' }, right: bucket },
+  { source: 'server', wrong: { ...bucket, endpoint: 'http://staging' }, right: bucket },
+  { source: 'volume', wrong: { kind: 'volume' }, right: { kind: 'volume' } },
+])('copies from another $source are kept, but never listed', async ({ wrong, right }) => {
+  const machine = scratchMachine({ [`team-backups/${newer}`]: 'copied by 1.9.0' }, copyStandIns)
+  machine.run(await buildCopyScript(wrong), { FILES: newer, VOLUME: 'staging' })
+  const script = await buildCopyScript(right)
+  expect(machine.run(script, { FILES: '', VOLUME: 'pv' })).toMatchObject({ ok: false, out: '' })
+  expect(machine.run(script, { FILES: older, VOLUME: 'pv' }).out.match(/shop-.*/g)).toEqual([older])
+  expect(Object.keys(machine.files())).toHaveLength(3)
+})
+
+test('only the backups of this release are listed, after all other files', async () => {
+  const others = [`my-${newer}`, `${newer}.partial`, 'shop-eu-20270103-030000.db', `staging/${newer}`]
+  const { out } = scratchMachine({}, copyStandIns).run(await buildCopyScript(bucket), {
+    FILES: [newer, older, ...others].join(' '),
+  })
+  const lines = out
+    .replaceAll(/\.\/team-backups\/[^/]+\//g, '')
+    .trim()
+    .split('\n')
+  expect(lines).toEqual([...others.map((name) => `Other file: ${name}`), older, newer])
+})
+
+test.each(['helm', 'vcluster', 'argo-cd', 'flux', 'terraform', 'cluster-api', 'platform'] as const)(
+  'with %s, the first block names every program, whatever the answer is',
+  async (tool) => {
+    const programPattern = new RegExp(`(?<=^ *)(?:rclone|${Object.keys(tools).join('|')})(?= )`, 'gm')
+    for (const values of [{}, sampleValues['deployed etcd']?.[0] ?? {}]) {
+      const previous = { chart: '0.36', values, installer: { tool, name: 'a', namespace: 'a' } }
+      const input = await runbookCase('0.36', { overrides: values, cluster: { previous } })
+      const [first, ...blocks] = buildRecovery(input, bucket).flatMap((part) => part.blocks)
+      const programs = new Set(commandsIn(blocks).join('\n').match(programPattern))
+      expect([...programs].filter((program) => !JSON.stringify(first).includes(program))).toEqual(['mkdir'])
+      expect(buildRecovery(input, { kind: 'none' })[0]?.blocks[0]).toEqual(first)
+    }
+  },
+)

@@ -14,7 +14,7 @@ import { isEffectiveSettingTrue, type RunbookContext } from '../runbook-context.
 import { buildBackupNamePrompt } from '../stores/procedure.ts'
 import { buildPutCertificatesBackBlocks } from '../stores/saved-certificates.ts'
 import { type RunbookBlock, type RunbookSection, runbookBlock, listProgramCalls } from '../write.ts'
-import { buildCopyBackupsBlocks, describeFileToRestore } from './copy-backups.ts'
+import { buildCopyBackupsBlocks } from './copy-backups.ts'
 import { buildRecreateNamespaceBlocks } from './namespace.ts'
 import {
   addReusedStoreGuard,
@@ -30,6 +30,8 @@ import { getConfiguredInstaller } from '../../../core/exchange/installers/tools.
 import { type BackupLocation, listLocationChoices, readBackupLocation } from './backup-location.ts'
 import { buildRunBackupJobBlock, findBackupCronJob } from '../stores/backup-job.ts'
 import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
+import { describeFileToRestore } from './local-copies.ts'
+import { buildProgramsBlock } from './programs.ts'
 
 // The runbook's section "The namespace is gone": one sequence that needs no other section. What returns and
 // what is lost was measured with vCluster 0.37.0-rc.1.
@@ -39,6 +41,8 @@ type StoreOutcome = 'lost' | 'survived' | 'incomplete'
 
 export interface RecoveryPart {
   readonly blocks: readonly RunbookBlock[]
+  /** The page folds the blocks before the first step under this title. Without it, they stay in view. */
+  readonly foldTitle?: string
   /** The outcomes that need this part. Without them, it comes before the outcome is known. */
   readonly outcomes?: readonly StoreOutcome[]
   /** What the user knows after this part. */
@@ -63,12 +67,25 @@ export function buildRecoveryParts(
   if (store !== 'sqlite' && store !== 'deployed-etcd') return []
   const locationChoices = listLocationChoices(context)
   const location = answer && locationChoices.includes(answer.kind) ? answer : readBackupLocation(context)
+  const steps = buildStepParts(context, location)
+  if (steps.length === 0) return []
+  // The programs are named above the question, so they must not change with its answer.
+  const usualSteps = locationChoices.length > 0 ? buildStepParts(context, { kind: 'files' }) : steps
+  const usualBlocks = usualSteps.flatMap(({ blocks }) => blocks)
+  const opening = [buildProgramsBlock(context, usualBlocks), ...buildOpeningBlocks(context)]
+  return [{ blocks: opening, locationChoices }, ...steps]
+}
+
+function buildStepParts(context: RunbookContext, location: BackupLocation | null): readonly RecoveryPart[] {
   const restoreBlocks = chooseRestoreBlocks(context, location)
   if (restoreBlocks.length === 0) return []
   const parts: readonly RecoveryPart[] = [
-    { blocks: buildOpeningBlocks(context), locationChoices },
     {
-      blocks: [...buildCopyBackupsBlocks(context, location), ...buildFindStoreBlocks(context)],
+      blocks: [
+        runbookBlock.step(1, t`Copy the backups to a safe place`),
+        ...buildCopyBackupsBlocks(context, location),
+        ...buildFindStoreBlocks(context),
+      ],
       reveals: 'survival',
     },
     {
@@ -85,7 +102,11 @@ export function buildRecoveryParts(
         ),
       ],
     },
-    { outcomes: ['lost', 'survived', 'incomplete'], blocks: buildPreparationBlocks(context) },
+    {
+      outcomes: ['lost', 'survived', 'incomplete'],
+      blocks: buildPreparationBlocks(context),
+      foldTitle: t`Step 2, continued: reserve the volumes`,
+    },
     ...(location?.kind === 'none'
       ? buildEndingWithoutBackup(context)
       : buildEndingWithRestore(context, restoreBlocks)),
@@ -156,7 +177,6 @@ function buildOpeningBlocks(context: RunbookContext): readonly RunbookBlock[] {
       t`Run the steps in order, in one terminal. They also apply after an accidental uninstall.`,
     ),
     ...(context.context === undefined ? [buildKubeContextPrompt()] : []),
-    runbookBlock.step(1, t`Copy the backups to a safe place`),
   ]
 }
 

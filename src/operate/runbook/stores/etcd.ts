@@ -68,12 +68,14 @@ const etcdVersionPattern = /:v?3\.(?<minor>\d+)\.(?<patch>\d+)/
 const swapDataScript =
   'cd "$0"; test ! -e member || mv member "member.before-$(date +%s)"; mv restored member'
 
+export const findDeployedEtcdMinor = ({ deployedEtcd }: RunbookContext): string | undefined =>
+  etcdVersionPattern.exec(read.scalarAsString(deployedEtcd?.container, ['image']))?.groups?.['minor']
+
 /** Backs up and restores deployed or external etcd with its own tools. */
 export const etcdProcedures: BackupProcedures = {
   backUp(context, saveValuesCommands) {
     const access = findEtcdAccess(context)
-    const image = read.scalarAsString(context.deployedEtcd?.container, ['image'])
-    const etcdMinor = access?.deployedContainer && etcdVersionPattern.exec(image)?.groups?.['minor']
+    const etcdMinor = access?.deployedContainer && findDeployedEtcdMinor(context)
     return access ? buildEtcdBackupBlocks(access, saveValuesCommands, etcdMinor) : []
   },
   restore(context) {

@@ -80,7 +80,7 @@ export const s3Fields = [
   defineJobField({
     setting: 'bucket',
     title: 'Bucket URL',
-    help: 'Backups go into a subfolder named after the namespace.',
+    help: 'Each host cluster needs its own URL, such as its own folder.',
     example: 's3://my-bucket/backups',
     findValidationError: (text) =>
       isValidSetting('bucket', text) ? null : t`Enter a URL such as s3://my-bucket/backups.`,

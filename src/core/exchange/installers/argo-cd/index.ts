@@ -37,6 +37,7 @@ export const argoCdInstaller: InstallerSupport = {
   folderInZip: 'argocd/',
   // Argo CD cannot read values from a Secret, so passwords stay in the file of the Application.
   keepsSecretsInMainFile: true,
+  installProgram: 'argocd',
   install: {
     ...createKubectlApplyInstallCommands(listCommandsAfterApply),
     // This text is the note that accompanies the commands.

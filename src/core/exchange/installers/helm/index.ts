@@ -74,7 +74,7 @@ export const helmInstaller: InstallerSupport = {
   adaptSecretsInstruction: null,
   licenceDelivery: 'secret', // The user creates a Secret with the access key of vCluster Platform.
   valuesSource: 'input', // Helm can read the values from standard input.
-  runsHelm: true,
+  installProgram: 'helm',
   fleetSupport: {
     writeNamedFleet: (input) => writeFleetScript(fleetScriptCommands, input, /* installerNotes */ []),
     writePullRequestFleet: createPullRequestWorkflowWriter(fleetScriptCommands),

@@ -77,13 +77,13 @@ type ProgramId = keyof typeof programs
 
 /** Lists the programs that the install steps use. kind creates a host cluster on the user's own computer. */
 export function listRequiredPrograms(
-  { runsHelm }: Pick<DownloadFormat, 'runsHelm'>,
+  { installProgram }: Pick<DownloadFormat, 'installProgram'>,
   { needsKindCluster }: { readonly needsKindCluster: boolean },
 ): readonly ProgramId[] {
   const programIds: ProgramId[] = []
   if (needsKindCluster) programIds.push('kind')
   programIds.push('kubectl')
-  if (runsHelm) programIds.push('helm')
+  if (installProgram === 'helm') programIds.push('helm')
   programIds.push('vcluster')
   return programIds
 }

@@ -86,8 +86,8 @@ export interface DownloadFormat {
    * into it. Only some installers can do that.
    */
   readonly writeClusterRegistration?: ClusterRegistrationWriter
-  /** Its commands run the Helm CLI. */
-  readonly runsHelm?: true
+  /** The program that its install commands need besides kubectl and the vCluster CLI. */
+  readonly installProgram?: string
   /** Its files can name a chart in an OCI registry of the user's choice. */
   readonly hasOciOption?: true
   /** The files have the values in base64, so the user could not replace a placeholder for a secret. */

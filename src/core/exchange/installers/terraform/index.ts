@@ -16,6 +16,7 @@ export const terraformInstaller: InstallerSupport = {
   buildFiles: buildTerraformFiles,
   folderInZip: 'terraform/',
   install: terraformInstallCommands,
+  installProgram: 'terraform',
   commitEffect: 'nothing', // The files belong in Git, but a commit installs nothing.
   // Adds a warning to the instruction about the files that contain secrets.
   adaptSecretsInstruction: (defaultInstruction) => ({
