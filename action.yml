@@ -19,7 +19,7 @@ inputs:
     description: 'Least severe finding that makes the check fail: error, warning, info or never (from vcluster-wizard.yaml, else error)'
     default: ''
   comment:
-    description: 'Whether to plan the change of a pull request, and comment with it. Needs the permission "pull-requests: write" and a checkout with "fetch-depth: 2" and no "ref"'
+    description: 'Whether to plan the change of a pull request, and comment with it. Needs the event "pull_request", the permission "pull-requests: write", and a checkout with "fetch-depth: 2" and no "ref"'
     default: 'true'
   accept-label:
     description: 'Label that accepts the harmful or unknown effect that the comment shows, only in the run that adding it starts. Needs the event type "labeled"'

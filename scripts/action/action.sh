@@ -39,20 +39,21 @@ has_event_commit() {
 } > /dev/null 2>&1
 
 # By default, that event checks out the default branch, with which a broken pull request would pass.
-check_target_checkout() {
+# This only warns, because the files can be those of the pull request without its commit in their history.
+warn_about_target_event() {
   local path
   for path in "${files[@]:-.}"; do
     has_event_commit "$path" && continue
-    echo "::error::The pull request was not checked, because \"files\" is not in a checkout of its commit $EVENT_COMMIT." \
-      'Use the event "pull_request", or check out that commit with "ref".'
-    exit 2
+    echo "::warning::The pull request may not have been read: its commit $EVENT_COMMIT was not found in the checkout of \"files\"." \
+      'Use the event "pull_request" instead of "pull_request_target".'
+    break
   done
   [ "$COMMENT" = false ] ||
     echo '::warning::No plan was made: with "pull_request_target", only lint runs. To plan the change, use the event "pull_request".'
 }
 
 lint() {
-  [ "$EVENT_NAME" != pull_request_target ] || check_target_checkout
+  [ "$EVENT_NAME" != pull_request_target ] || warn_about_target_event
   # xargs reads quotes like a shell, but expands nothing.
   local words options=() option
   words=$(xargs printf '%s\n' <<< "$OPTIONS")

@@ -32,6 +32,8 @@ beforeAll(() => {
     git('checkout', '--quiet', '-b', name, into)
     git('merge', '--quiet', '--no-ff', '--no-edit', from)
   }
+  git('checkout', '--quiet', '-b', 'misspelt', 'base')
+  commit({ 'kept/vcluster.yaml': values.replace('ingresses', 'ingreses') })
 })
 
 interface Checkout {
@@ -46,7 +48,7 @@ interface Checkout {
 }
 
 function checkOut(
-  { ref, depth, commits }: Checkout,
+  { ref, depth, commits }: Omit<Checkout, 'what'>,
   folder = mkdtempSync(join(scratch, 'checkout-')),
 ): string {
   const history = depth > 0 ? [`--depth=${depth}`] : []
@@ -103,16 +105,33 @@ test.each<Checkout>([
   expect(out).not.toContain('fetch-depth: 0')
 })
 
-function lintTarget(folder: string, inputs: Readonly<Record<string, string>>) {
+function lintTarget(
+  folder: string,
+  inputs: Readonly<Record<string, string>>,
+  runnerEnv: Readonly<Record<string, string>> = {},
+) {
   const event = {
     'github.event_name': 'pull_request_target',
     'github.event.pull_request.head.sha': git('rev-parse', 'topic'),
   }
-  return runStep('Lint', { files: 'kept', comment: 'true', ...event, ...inputs }, {}, folder)
+  const { code, out } = runStep(
+    'Lint',
+    { files: '.', comment: 'false', ...event, ...inputs },
+    runnerEnv,
+    folder,
+  )
+  return {
+    code,
+    errors: /^\d+ errors?/m.exec(out)?.[0],
+    notices: out.match(/^::(?:warning|error)::.*/gm) ?? [],
+  }
 }
 
-const linted = { code: 0, out: expect.stringMatching(/^::warning::No plan was made[^]*^0 errors/m) }
-const refused = { code: 2, out: expect.stringMatching(/^::error::The pull request was not checked/m) }
+const passed = { code: 0, errors: '0 errors' }
+const noPlan = expect.stringMatching(/^::warning::No plan was made/)
+const unread = expect.stringMatching(
+  /^::warning::The pull request may not have been read.* Use the event "pull_request"/,
+)
 
 test.each<Checkout>([
   { what: 'the head commit', ref: 'topic', depth: 1 },
@@ -120,18 +139,46 @@ test.each<Checkout>([
   { what: 'a commit on top of the head', ref: 'topic', depth: 1, commits: 'Format' },
   { what: 'a commit on top of the merge', ref: 'merge', depth: 1, commits: 'Format' },
 ])('pull_request_target lints $what, and warns that no plan was made', (checkout) => {
-  expect(lintTarget(checkOut(checkout), {})).toEqual(linted)
+  expect(lintTarget(checkOut(checkout), { comment: 'true' })).toEqual({ ...passed, notices: [noPlan] })
 })
 
-test('pull_request_target fails unless all files are in the pull request, whatever comment says', () => {
-  const folder = checkOut({ what: 'the base', ref: 'base', depth: 0 })
-  checkOut({ what: 'the head commit', ref: 'topic', depth: 1 }, join(folder, 'proposed'))
-  expect(lintTarget(folder, { files: 'proposed/kept/vcluster.yaml' })).toEqual(linted)
-  expect(lintTarget(folder, { files: 'proposed/kept kept' })).toEqual(refused)
-  expect(lintTarget(folder, { comment: 'false' })).toEqual(refused)
-  expect(lintTarget(folder, { 'github.event_name': 'push' }).code).toBe(0)
+test('pull_request_target lints the default checkout with a warning, whatever comment says', () => {
+  const folder = checkOut({ ref: 'base', depth: 1 })
+  expect(lintTarget(folder, { comment: 'false' })).toEqual({ ...passed, notices: [unread] })
+  expect(lintTarget(folder, { comment: 'true' })).toEqual({ ...passed, notices: [unread, noPlan] })
+  expect(lintTarget(folder, { 'github.event_name': 'push' })).toEqual({ ...passed, notices: [] })
+})
+
+test.each([
+  {
+    what: 'a head in a subfolder',
+    addHead: (folder: string) => checkOut({ ref: 'misspelt', depth: 1 }, join(folder, 'proposed')),
+  },
+  {
+    what: 'one folder of the head over the base',
+    addHead: (folder: string) => git('-C', folder, 'checkout', '--quiet', 'origin/misspelt', '--', 'kept'),
+  },
+  {
+    what: 'a checkout that has another owner',
+    addHead: (folder: string) => git('-C', folder, 'checkout', '--quiet', 'misspelt'),
+    // The system's Git configuration may trust every folder, as on GitHub's runners.
+    runnerEnv: { GIT_TEST_ASSUME_DIFFERENT_OWNER: '1', GIT_CONFIG_NOSYSTEM: '1' },
+  },
+])('pull_request_target finds the error in $what, and exits as lint does', ({ addHead, runnerEnv }) => {
+  const folder = checkOut({ ref: 'base', depth: 0 })
+  addHead(folder)
+  const event = { 'github.event.pull_request.head.sha': git('rev-parse', 'misspelt') }
+  expect(lintTarget(folder, event, runnerEnv)).toEqual({ code: 1, errors: '1 error', notices: [unread] })
+  expect(lintTarget(folder, { ...event, 'fail-on': 'never' }, runnerEnv).code).toBe(0)
+})
+
+test('pull_request_target warns once unless all files are in the pull request', () => {
+  const folder = checkOut({ ref: 'base', depth: 0 })
+  checkOut({ ref: 'topic', depth: 1 }, join(folder, 'proposed'))
+  expect(lintTarget(folder, { files: 'proposed/kept/vcluster.yaml' }).notices).toEqual([])
+  expect(lintTarget(folder, { files: 'proposed/kept kept shop' }).notices).toEqual([unread])
 
   const message = `Change\n\nparent ${git('rev-parse', 'topic')}`
   git('-C', folder, 'reset', '--quiet', git('-C', folder, 'commit-tree', 'HEAD^{tree}', '-m', message))
-  expect(lintTarget(folder, {})).toEqual(refused)
+  expect(lintTarget(folder, { files: 'kept' }).notices).toEqual([unread])
 })
