@@ -1,3 +1,4 @@
+import { load } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
 import { endsOf } from '../../testing/test-depth.setup.ts'
 import { tryRun } from '../try-run.fixture.ts'
@@ -9,6 +10,7 @@ import release15 from './release-1.5.2.json'
 import release16 from './release-1.6.0.json'
 import release17 from './release-1.7.0.json'
 import release18 from './release-1.8.0.json'
+import release19 from './release-1.9.0.json'
 
 // Version 1.0.0 has the library of the fourth release, and promised its command line too. Each JSON file has
 // what that build printed.
@@ -31,6 +33,7 @@ const releases = [
   ['1.6.0', release16],
   ['1.7.0', release17],
   ['1.8.0', release18],
+  ['1.9.0', release19],
 ] as const
 
 describe.each(endsOf(releases))('as in %s,', (_, recorded) => {
@@ -44,7 +47,8 @@ describe.each(endsOf(releases))('as in %s,', (_, recorded) => {
     '$args has its exit code and its fields',
     async ({ args, input, code, fields }) => {
       const result = await tryRun(args.split(' '), { '-': input, 'v.yaml': input })
-      const printed = new Set(fieldsOf(JSON.parse(result.out)))
+      const parse = args.startsWith('init ') ? load : JSON.parse
+      const printed = new Set(fieldsOf(parse(result.out)))
       expect(result.code).toBe(code)
       expect(fields.split(', ').filter((field) => !printed.has(field))).toEqual([])
     },

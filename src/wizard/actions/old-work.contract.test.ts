@@ -15,7 +15,7 @@ import {
 } from '../../core/index.ts'
 import { withoutBudgetManifest } from '../steps/high-availability/budgets.ts'
 import { buildEditorChangePatch } from './perform.ts'
-import { acted, clicked, filled, firstVisit, viewOf } from './wander.fixture.ts'
+import { acted, clicked, controlsOf, faultsOf, filled, firstVisit, viewOf } from './wander.fixture.ts'
 
 interface Line extends Record<'link' | 'address', { fragment: string; config: Config }> {
   id: string
@@ -33,7 +33,7 @@ const recorded = (name: string): unknown[] =>
     .map((line): unknown => JSON.parse(line))
 
 /** With what each release read from its links. */
-const saved = ['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.2', '1.6.0', '1.7.0', '1.8.0'].flatMap(
+const saved = ['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.2', '1.6.0', '1.7.0', '1.8.0', '1.9.0'].flatMap(
   (version) => recorded(`saved-${version}`) as Line[],
 )
 
@@ -41,8 +41,10 @@ const draftOf = (id: string) => readConfig(saved.find((line) => line.id === id)?
 const findingsOf = (config: Config, id: string) => viewOf(config).findings.filter(({ rule }) => rule === id)
 
 test.each(saved)('the draft, link and address $id open whole', ({ id, draft, link, address }) => {
-  // The ID of a confirmed export Role gains its account.
-  const migrated: unknown = JSON.parse(JSON.stringify(draft).replace(/"export-role\/[^"]+/, '$&/vc-shop'))
+  // Up to 1.8.0, the ID of a confirmed export Role ended in a number. It gains its account.
+  const migrated: unknown = JSON.parse(
+    JSON.stringify(draft).replace(/"export-role\/[^"]+\d(?=")/, '$&/vc-shop'),
+  )
   expect(toStoredConfig(draftOf(id))).toEqual(migrated)
   for (const { fragment, ...meaning } of [link, address]) {
     const decoded = decodeLink(fragment, defaultConfig)
@@ -86,6 +88,8 @@ test.each([
   ['small of 1.7.0', 'Region', 'region', 'eu'],
   ['production of 1.8.0', 'Region', 'region', 'eu'],
   ['small of 1.8.0', 'Region', 'region', 'eu'],
+  ['production of 1.9.0', 'Region', 'region', 'eu'],
+  ['small of 1.9.0', 'Region', 'region', 'eu'],
 ])('%s takes an edit of %s, and has nothing left to fill in', (id, title, key, text) => {
   const edited = filled(draftOf(id), title, text)
   expect(readBackupJobSettings(edited.overrides)).toEqual({
@@ -104,17 +108,32 @@ test.each([
   expect(withoutBudgetManifest(overrides, 'coredns')).toEqual(draftOf(before).overrides)
 })
 
-test('a draft of 1.8.0 keeps all its confirmations', () => {
-  const draft = draftOf('confirmed of 1.8.0')
+test.each(['1.8.0', '1.9.0'])('a draft of %s keeps all its confirmations', (version) => {
+  const draft = draftOf(`confirmed of ${version}`)
   expect(viewOf(draft).manualHostChecks.map(({ id }) => id)).toEqual(
     expect.arrayContaining([...draft.confirmedChecks]),
   )
   expect(findingsOf(draft, 'export-secret-access')).toEqual([])
 })
 
-test('a draft of 1.6.0 that left etcd for SQLite returns to its values, with the backup job', () => {
-  const { overrides } = clicked(draftOf('switched-store of 1.6.0'), 'store: deployed-etcd')
-  expect(overrides).toEqual(draftOf('production of 1.6.0').overrides)
+test.each(['1.6.0', '1.9.0'])(
+  'a draft of %s that left etcd for SQLite returns to its values, with the backup job',
+  (version) => {
+    const { overrides } = clicked(draftOf(`switched-store of ${version}`), 'store: deployed-etcd')
+    expect(overrides).toEqual(draftOf(`production of ${version}`).overrides)
+  },
+)
+
+test('drafts of 1.9.0 keep their size, and the typed memory that a size has set aside', () => {
+  expect(controlsOf(draftOf('sized of 1.9.0')).find(({ name }) => name === 'pods')?.chosen).toBe('2500')
+  expect(viewOf(clicked(draftOf('custom-size of 1.9.0'), 'pods: own')).valuesYaml).toContain('memory: 1234Mi')
+})
+
+test('the quotas and LimitRanges in drafts of 1.9.0 apply, unless they have no namespace', () => {
+  expect(new Set(faultsOf(draftOf('host-limits of 1.9.0')))).toEqual(
+    new Set(['namespace-limitrange-rejects', 'namespace-quota-exceeded']),
+  )
+  expect(faultsOf(draftOf('quota-table of 1.9.0'))).toEqual([])
 })
 
 test.each([
