@@ -28,6 +28,16 @@ describe('convert', () => {
     expect(err).toContain('not-converted: deploy.volumeSnapshotController: Chart 0.38 no longer has')
   })
 
+  it.each([
+    { distro: 'k0s', chart: '0.26', isChanged: true },
+    { distro: 'k3s', chart: '0.38', isChanged: true },
+    { distro: 'k3s', chart: '0.32', isChanged: false },
+  ])('says whether $distro becomes k8s in $chart', async ({ distro, chart, isChanged }) => {
+    const text = `controlPlane: {distro: {${distro}: {enabled: true}}}`
+    const { err } = await convert(['v.yaml', '--chart', chart], { 'v.yaml': text })
+    expect(err.includes(`changes from ${distro} to k8s`)).toBe(isChanged)
+  })
+
   it('describes a HelmRelease and what it does not include', async () => {
     const { code, out, err } = await convert(['-'], { '-': file('flux-v2.yaml') })
     expect(code).toBe(0)

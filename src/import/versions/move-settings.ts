@@ -13,6 +13,7 @@ import {
   isSameJson,
   formatPath,
   getAtPath,
+  read,
   setAtPath,
   unsetAtPath,
 } from '../../core/text/values/tree.ts'
@@ -54,6 +55,7 @@ export async function migrateSettingsToTargetMinor(release: ImportedRelease): Pr
   const changeNotes = [
     ...migration.moves.map(createMoveNote),
     ...migration.droppedPaths.map((path) => createDropNote(path, targetMinor)),
+    ...listDistroNotes(release.values, values),
     ...unknownKeyMoveNotes,
   ]
   if (changeNotes.length === 0) return release
@@ -149,4 +151,17 @@ function describeMove({ oldPath, newPaths }: SettingMove): string {
 function createDropNote(path: Path, minor: string): ImportNote {
   const message = t`Chart ${formatChartVersion(minor)} no longer has this setting, so it was removed.`
   return { kind: 'not-converted', path, message }
+}
+
+/** Without its setting, a distribution gives way to k8s. */
+function listDistroNotes(oldValues: JsonObject, newValues: JsonObject): readonly ImportNote[] {
+  return ['k3s', 'k0s'].flatMap((distro): readonly ImportNote[] => {
+    const path = ['controlPlane', 'distro', distro, 'enabled']
+    if (!read.isTrue(oldValues, path) || read.isTrue(newValues, path)) return []
+    const message =
+      distro === 'k3s'
+        ? t`The distribution changes from k3s to k8s. A running virtual cluster must be converted before 0.33: plan its upgrade first.`
+        : t`The distribution changes from k0s to k8s. A running virtual cluster cannot make that change.`
+    return [{ kind: 'not-converted', path, message }]
+  })
 }

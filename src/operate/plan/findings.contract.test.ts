@@ -107,7 +107,7 @@ test('an error of the new values is not listed if their effect has a step', asyn
   expect(firstSteps(plan)).toEqual([])
 })
 
-test('a warning of a new version comes with its fix, or at least its setting', async () => {
+test('a warning of a new version names its setting, and orders no edit', async () => {
   const warnings = [
     removable('a', 'warning', logging),
     finding('b', 'warning', {
@@ -119,7 +119,7 @@ test('a warning of a new version comes with its fix, or at least its setting', a
   const plan = await planFinding(['0.35', both], ['0.36', both], inChart('0.36', ...warnings))
   expect(plan.steps.find(({ id }) => id === 'warnings')?.title).toMatch(/^Before 0.36/)
   expect(wordsOf(plan, 'warnings')).toMatch(
-    /^About a.\nRemove it.*\nlogging.encoding: remove\nAbout b.\n.* telemetry.enabled.\nAbout c.$/,
+    /^About a.\nThe setting is logging.encoding.\nAbout b.\n.* telemetry.enabled.\nAbout c.\n.*plan again/,
   )
 })
 
@@ -136,4 +136,26 @@ test('a pinned image of the running version is corrected, with the reason', asyn
   const pinned = nestedValues({ 'controlPlane.statefulSet.image.tag': '0.35.3' })
   const plan = await planFinding(['0.35', pinned], ['0.36', pinned], () => [])
   expect(wordsOf(plan, 'correct-1')).toMatch(/pinned[^]*image.tag: 0.36.1$/)
+})
+
+test('an error of a later Kubernetes keeps its fix only if that cannot harm what runs', async () => {
+  const [tag, store] = ['controlPlane.distro.k8s.image.tag', 'controlPlane.backingStore.etcd.deploy.enabled']
+  const withTag = (version: string) => nestedValues({ ...json, [store]: true, [tag]: version })
+  const errors = [removable('a', 'error', logging), removable('b', 'error', store.split('.'))]
+  const plan = await planFinding(
+    ['0.36', withTag('v1.32.1')],
+    ['0.36', withTag('v1.35.0')],
+    ({ overrides }) => (JSON.stringify(overrides).includes('v1.34') ? errors : []),
+  )
+  const words = wordsIn(plan.steps.flatMap(({ blocks }) => blocks))
+  expect(words).toContain(`logging.encoding: remove\nAbout b.\nThe setting is ${store}.`)
+})
+
+test.each([
+  { server: 'https://store.data.svc:2379', isNamed: true },
+  { server: 'unix:///data/kine.sock', isNamed: false },
+])('the backup warns of --etcd-servers=$server: $isNamed', async ({ server, isNamed }) => {
+  const values = nestedValues({ 'controlPlane.distro.k8s.apiServer.extraArgs': [`--etcd-servers=${server}`] })
+  const plan = await planFinding(['0.35', values], ['0.36', values], () => [])
+  expect(wordsOf(plan, 'back-up').includes('keeps its objects at')).toBe(isNamed)
 })

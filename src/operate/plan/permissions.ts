@@ -74,7 +74,7 @@ function buildPermissionBlocks(
     const rulesPath = `rbac.${role.valuesKey}.overwriteRules`
     return [
       runbookBlock.introduction(
-        t`The control plane needs these as well. Add them to ${rulesPath} in all values that you apply:`,
+        t`The control plane needs these as well. Add them to ${rulesPath}, but only in values that already have this list, because it replaces all rules of the chart:`,
       ),
       ...permissionList,
     ]

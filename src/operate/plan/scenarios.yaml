@@ -310,7 +310,7 @@ a version on the way gets its warnings, its repair and its images first:
     cli: vcluster upgrade
     back-up:
     to-0.31: 'Upgrade to 0.31 Network policies … has these changes: Allow ingress to port 8443: … [{"ports" … vcluster upgrade'
-    warnings: 'from this version on: policies.networkPolicy.controlPlane.ingress'
+    warnings: blocks port 8443 … The setting is policies.networkPolicy
     snapshot-0.32:
     upgrade: Point of no return … Kubernetes goes from … vcluster upgrade
     roll-back: This is only for … does not support downgrades

@@ -23,6 +23,7 @@ import {
   switchesToOrFromGuessedHostVersion,
 } from '../../core/cluster/changes/release-versions.ts'
 import { toMinor } from '../../core/text/formats/minor.ts'
+import { dumpYamlFragment } from '../../core/text/values/write-yaml.ts'
 
 // Lists the upgrades of a plan, each with the version label, notes and file that its step shows.
 //
@@ -186,7 +187,10 @@ export function formatPlanEdit({ installer }: PlanInput, edit: Edit): string {
   const wrapperKey = installer.wrapper
   const dottedPath = formatPath(wrapperKey === undefined ? edit.path : [wrapperKey, ...edit.path])
   if (edit.op === 'unset') return t`${dottedPath}: remove`
-  const valueText = typeof edit.value === 'string' ? edit.value : JSON.stringify(edit.value)
+  // The edit must fit on one line, and JSON is the YAML that keeps line breaks and types there.
+  const { value } = edit
+  const isPlainString = typeof value === 'string' && dumpYamlFragment(value) === value
+  const valueText = isPlainString ? value : JSON.stringify(value)
   return `${dottedPath}: ${valueText}`
 }
 

@@ -59,12 +59,22 @@ export function createUpgradeSimulator(context: RuleContext): SimulateUpgrade | 
   const uneditedRelease = renderValidValues(context.overrides)
   // If the running values are unknown, assume that they are the user's values without the edits.
   const runningRelease = context.changes?.runningRelease ?? uneditedRelease
+  return createEditSimulator(runningRelease, uneditedRelease, (edits) =>
+    renderValidValues(edits.reduce(applyEditToValues, context.overrides)),
+  )
+}
+
+/** Creates that function for any two releases, such as those of one upgrade in a plan. */
+export function createEditSimulator(
+  runningRelease: RenderedRelease,
+  uneditedRelease: RenderedRelease,
+  renderWithEdits: (edits: readonly Edit[]) => RenderedRelease,
+): SimulateUpgrade {
   const risksWithoutEdits = findUpgradeRisks(runningRelease, uneditedRelease)
   return (edits) => {
     if (edits.length === 0) return 'harmless'
     if (uneditedRelease.helmRejections.length > 0) return 'unknown'
-    const editedRelease = renderValidValues(edits.reduce(applyEditToValues, context.overrides))
-    return judgeAddedRisks(risksWithoutEdits, findUpgradeRisks(runningRelease, editedRelease))
+    return judgeAddedRisks(risksWithoutEdits, findUpgradeRisks(runningRelease, renderWithEdits(edits)))
   }
 }
 

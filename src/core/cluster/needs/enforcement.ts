@@ -164,7 +164,13 @@ function buildTestCommands(values: JsonObject, release: Release): string {
       toContainerCommand(script),
     )
   const execInClient = (script: string) =>
-    buildShellCommand('kubectl exec', 'deployment/client', namespaceOption, toContainerCommand(script))
+    buildShellCommand(
+      'kubectl exec',
+      'deployment/client',
+      ['--container', 'busybox'],
+      namespaceOption,
+      toContainerCommand(script),
+    )
   const requestScript = 'timeout 5 wget -q --spider http://server:8080/hostname'
   return buildFailFastSubshell(
     // If the namespace exists already, this stops the script before the exit trap could delete it.

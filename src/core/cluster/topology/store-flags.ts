@@ -5,6 +5,9 @@ import { readValues } from '../../text/values/yaml.ts'
 import { parseFlagList } from './api-flags.ts'
 import { parseDatabaseAddress } from './data-source.ts'
 import { type Distro, resolveDistro } from './distro.ts'
+import type { Manifest } from '../../chart/render/chart.ts'
+import type { Topology } from './topology.ts'
+import { findEtcdWorkload } from './workloads.ts'
 
 // Reads where the API server finds its objects, and whether it can read them.
 
@@ -40,7 +43,7 @@ export function readStoreFlags(values: JsonObject, distro: Distro): StoreFlags {
 }
 
 /** Turns `https://a:2379/,b:2379` into `a:2379` and `b:2379`. */
-export function splitEtcdServers(list: string): readonly string[] {
+function splitEtcdServers(list: string): readonly string[] {
   return list
     .split(',')
     .map((server) => server.trim().replace(/^https?:\/\/|\/$/g, ''))
@@ -86,4 +89,30 @@ export function listStoreAddresses(values: JsonObject, chart: string): readonly 
   const path = [...databasePath, 'dataSource']
   const database = parseDatabaseAddress(read.string(values, path))
   return database ? [{ path, text: `${database.host}:${database.port}/${database.name}` }] : []
+}
+
+interface RenderedStore {
+  readonly topology: Topology
+  readonly effectiveValues: JsonObject
+  readonly manifests: readonly Manifest[]
+}
+
+/** Source: `GetEtcdEndpoint` in pkg/etcd of loft-sh/vcluster. */
+export function listDefaultEtcdServers({
+  topology: { store },
+  effectiveValues,
+  manifests,
+}: RenderedStore): readonly string[] {
+  if (store === 'external-etcd')
+    return splitEtcdServers(read.string(effectiveValues, [...etcdPath, 'endpoint']))
+  if (store === 'deployed-etcd') return [`${findEtcdWorkload(manifests)?.name ?? ''}:2379`]
+  return [store === 'embedded-etcd' ? '127.0.0.1:2379' : 'unix:///data/kine.sock']
+}
+
+/** Lists the servers in `--etcd-servers` that are not known to be the backing store, without any login. */
+export function listOtherEtcdServers(release: RenderedStore, distro: Distro): readonly string[] {
+  const defaultServers = listDefaultEtcdServers(release)
+  return readStoreFlags(release.effectiveValues, distro)
+    .etcdServers.filter((server) => !defaultServers.includes(server))
+    .map((server) => server.slice(server.lastIndexOf('@') + 1))
 }

@@ -8,8 +8,16 @@ import { formatPath } from '../../../core/text/values/tree.ts'
 import { buildLicenceBlocks } from '../../runbook/install.ts'
 import { type RunbookBlock, runbookBlock } from '../../runbook/write.ts'
 import { findFindingsOnlyInRelease } from '../findings.ts'
-import { type PlanInput, type PlannedUpgrade, type PlanStep, getPrintedNames } from '../input.ts'
+import {
+  type PlanInput,
+  type PlannedUpgrade,
+  type PlanStep,
+  getPrintedNames,
+  rerenderWithValues,
+} from '../input.ts'
 import { formatPlanEdit } from '../upgrades.ts'
+import { applyEditToValues } from '../../../core/apply.ts'
+import { createEditSimulator } from '../../../core/checks/engine/simulate-upgrade.ts'
 
 // Builds the steps of a plan that come before the backup of an upgrade: providing a licence, and resolving
 // new warnings. An upgrade leads from one "state", a chart version with its values, to the next.
@@ -63,19 +71,30 @@ export function buildWarningSteps(
   if (findings.length === 0) return []
   const blocks = findings.flatMap((finding) => [
     runbookBlock.warning(finding.message),
-    ...buildFixBlocks(input, finding),
+    ...buildFixBlocks(input, upgrade, finding),
   ])
   const title = findings.some(({ severity }) => severity === 'error')
     ? t`Do not upgrade to ${upgrade.targetVersionLabel} until these errors are fixed`
     : t`Before ${upgrade.targetVersionLabel}: resolve its warnings`
-  return [{ id: 'warnings', title, blocks }]
+  const caution = runbookBlock.text(
+    t`If you change a setting, plan again first: some changes damage a running virtual cluster.`,
+  )
+  return [{ id: 'warnings', title, blocks: [...blocks, caution] }]
 }
 
-/** Lists the edits that fix a finding. If there are none, names its setting. */
-function buildFixBlocks(input: PlanInput, finding: Finding): readonly RunbookBlock[] {
-  const { fix } = finding
-  const edits = fix?.patch.edits ?? []
-  if (fix && edits.length > 0) {
+/**
+ * Lists the edits that fix an error, or else names the setting. Fixes are written for new installations, so
+ * each is simulated first, and a warning is not worth that risk.
+ */
+function buildFixBlocks(
+  input: PlanInput,
+  { from, to }: PlannedUpgrade,
+  finding: Finding,
+): readonly RunbookBlock[] {
+  const { fix, severity } = finding
+  const edits = severity === 'error' ? (fix?.patch.edits ?? []) : []
+  const renderWithEdits = () => rerenderWithValues(input, to, edits.reduce(applyEditToValues, to.overrides))
+  if (fix && edits.length > 0 && createEditSimulator(from, to, renderWithEdits)(edits) === 'harmless') {
     return [
       runbookBlock.introduction(t`${fix.title}, from this version on:`),
       ...runbookBlock.list(edits.map((edit) => formatPlanEdit(input, edit))),

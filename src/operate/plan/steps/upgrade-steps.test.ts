@@ -139,6 +139,7 @@ test('an error of a later Kubernetes stops only that upgrade, and is shown once'
         { kind: 'warning' },
         { introducesNextBlock: true },
         { items: [expect.stringContaining('extraArgs: remove')] },
+        { text: expect.stringContaining('plan again') },
       ],
     },
   ])

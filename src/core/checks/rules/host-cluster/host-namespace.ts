@@ -20,6 +20,7 @@ import { findQuotaOutageScope } from '../isolation/quota-outage.ts'
 import { findQuotaSetting } from '../../../cluster/topology/resources/host-rejections.ts'
 import { formatPath } from '../../../text/values/tree.ts'
 import { getNamespaceLimits, listObjectsRenderedWithoutPlaceholders } from '../manifests/rendered-objects.ts'
+import { describeLevelRejection } from '../../../cluster/needs/rejected-workloads.ts'
 
 // These rules check whether the namespace of the release would reject its pods, because of a Pod Security
 // level or a quota. They need host facts, which are read from the output of kubectl.
@@ -38,6 +39,7 @@ export const hostNamespaceRules: readonly Rule[] = [
     severity: 'error',
     requiredHostFacts: ['namespaces'],
     stops: 'api',
+    hidesAllFindingsOf: ['namespace-rejects-change'],
     title: 'The namespace rejects these pods',
     why: 'It enforces a Pod Security level. By default, the control plane runs as root, which "baseline" accepts and "restricted" rejects.',
     docs: ['https://kubernetes.io/docs/concepts/security/pod-security-admission/'],
@@ -99,13 +101,10 @@ function checkPodSecurityLevel(context: RuleContext): readonly RawFinding[] {
   const namespace = host?.namespaces?.find(({ name }) => name === release.namespace)
   const level = namespace?.enforce ?? ''
   return findWorkloadsRejectedByLevel(context, level).map((workload) => {
-    const { podsDisplayName, faults, stops } = workload
-    const finding = reportAtNamespaceField(
-      t`${release.namespace} enforces the Pod Security level ${level}, which rejects the ${podsDisplayName} (${faults.join(', ')}).`,
-    )
+    const finding = reportAtNamespaceField(describeLevelRejection(release.namespace, level, workload))
     return {
       ...(level === 'restricted' ? addRestrictedLevelAdvice(finding, workload, context) : finding),
-      stops,
+      stops: workload.stops,
     }
   })
 }

@@ -182,7 +182,7 @@ const effectRules: readonly EffectRule[] = [
     id: 'namespace-rejects-change',
     effects: ['host-rejects-pods', 'host-rejects-addition'],
     title: 'The limits of the namespace block this change',
-    why: 'A LimitRange or quota applies whenever a pod or volume is created, also if the pod only replaces a running one.',
+    why: 'A LimitRange, quota or Pod Security level applies whenever a pod or volume is created, also if the pod only replaces a running one.',
     docs: ['https://kubernetes.io/docs/concepts/policy/limit-range/'],
     badExamples: [
       {

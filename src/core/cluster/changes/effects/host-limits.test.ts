@@ -19,7 +19,19 @@ const restart = { 'telemetry.enabled': false }
 const deployment = { 'controlPlane.backingStore.etcd.deploy.enabled': true }
 const ha = { ...deployment, ...replicas(3) }
 
+const level = (enforce: string) => ({ namespaces: [{ name: names.namespace, enforce }] })
+const privilegedDns = { 'controlPlane.coredns.security.containerSecurityContext.privileged': true }
+
 test.each([
+  ['a restart as root under "restricted"', {}, restart, level('restricted'), 'api-down host-rejects-pods'],
+  [
+    'a new context of CoreDNS above the level',
+    {},
+    privilegedDns,
+    level('baseline'),
+    'api-away host-rejects-pods',
+  ],
+  ['an unchanged CoreDNS above the level', privilegedDns, restart, level('baseline'), 'api-away'],
   [
     'a restart above a newer maximum',
     {},

@@ -28,9 +28,11 @@ import { listObjectsOfManifests } from '../../topology/workloads.ts'
 import { multiplyResourceUsage, sumResourceUsages } from '../../../text/kubernetes/pod-usage.ts'
 import { t } from '../../../../i18n/index.ts'
 import { willPodsOverlap } from './rollout-quota.ts'
+import { describeLevelRejection, findRejectedWorkloads } from '../../needs/rejected-workloads.ts'
+import { findContextSetting } from '../../topology/pods/host-pods.ts'
 
-// Compares a change with the LimitRanges and quotas of the namespace. Kubernetes applies them only to what is
-// created, so running pods may exceed them until they are replaced.
+// Compares a change with the Pod Security level, LimitRanges and quotas of the namespace. Kubernetes applies
+// them only to what is created, so running pods may exceed them until they are replaced.
 
 interface ReleaseInNamespace {
   readonly objects: readonly JsonObject[]
@@ -66,7 +68,11 @@ export function addHostLimitEffects(
   if (!to.host || from.manifests.length === 0) return restartEffects
   const before = placeInNamespace(from, to.host, [])
   const after = placeInNamespace(to, to.host, before.objects)
-  const obstacles = [...listRejectedObjects(before, after), ...listExceededQuotas(before, after)]
+  const obstacles = [
+    ...listPodsRejectedByLevel(before, after, to),
+    ...listRejectedObjects(before, after),
+    ...listExceededQuotas(before, after),
+  ]
   const blockedIds = obstacles.flatMap(
     ({ blockedPart }) => (blockedPart && restartIdsByPart[blockedPart]) ?? [],
   )
@@ -94,8 +100,10 @@ function placeInNamespace(
   return { objects, values, limits, consumers: listQuotaConsumers(objects, values, limits.namespace) }
 }
 
-const findRunning = ({ consumers }: ReleaseInNamespace, { name, part }: QuotaConsumer) =>
-  consumers.find((consumer) => consumer.name === name && consumer.part === part)
+const findRunning = (
+  { consumers }: ReleaseInNamespace,
+  { name, part }: Pick<QuotaConsumer, 'name' | 'part'>,
+) => consumers.find((consumer) => consumer.name === name && consumer.part === part)
 
 function arePodsReplaced(running: QuotaConsumer | undefined, { workload, replicas }: QuotaConsumer): boolean {
   if (!running?.workload || !workload || running.replicas === 0 || replicas === 0) return false
@@ -105,6 +113,28 @@ function arePodsReplaced(running: QuotaConsumer | undefined, { workload, replica
     { ...workload.podSpec, replicas },
   )
   return hasOtherSpec || hasPodTemplateChanged(running.workload, workload)
+}
+
+function listPodsRejectedByLevel(
+  before: ReleaseInNamespace,
+  after: ReleaseInNamespace,
+  { host, platform }: RenderedRelease,
+): readonly Obstacle[] {
+  const { namespace } = after.limits
+  const level = host?.namespaces?.find(({ name }) => name === namespace)?.enforce ?? ''
+  return findRejectedWorkloads(level, { ...after, namespace, platform }).flatMap((rejected) => {
+    const { part, workload } = rejected.pod
+    const consumer = findRunning(after, { part, name: workload.name })
+    if (!consumer) return []
+    const running = findRunning(before, consumer)
+    const isReplaced = arePodsReplaced(running, consumer)
+    if (!isReplaced && consumer.replicas <= (running?.replicas ?? 0)) return []
+    const detail = describeLevelRejection(namespace, level, rejected)
+    const contextPath = findContextSetting(after.values, part, null)
+    // The parent section also has the context of the pod. The backup job is one manifest.
+    const path = part === 'backup' ? contextPath : contextPath.slice(0, -1)
+    return [{ blockedPart: isReplaced ? part : null, path, detail }]
+  })
 }
 
 function listRejectedObjects(before: ReleaseInNamespace, after: ReleaseInNamespace): readonly Obstacle[] {

@@ -1,7 +1,7 @@
-import { isSameJson, read, splitDottedPath } from '../../../text/values/tree.ts'
-import { flagSettingsByDistro, readStoreFlags, splitEtcdServers } from '../../topology/store-flags.ts'
+import { isSameJson, splitDottedPath } from '../../../text/values/tree.ts'
+import { flagSettingsByDistro, readStoreFlags, listDefaultEtcdServers } from '../../topology/store-flags.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
-import { findReleaseObjects, getChartMinorNumber, type RenderedRelease } from '../rendered-release.ts'
+import { getChartMinorNumber, type RenderedRelease } from '../rendered-release.ts'
 import { getReleaseDistro } from './distro-effects.ts'
 
 // Lists the changes of flags that cut the API server off from its data. Measured with Kubernetes 1.34: under
@@ -47,19 +47,6 @@ function listEffectiveServers(
   serversInFlags: readonly string[],
 ): readonly string[] {
   const keepsDefault = serversInFlags.length === 0 || getChartMinorNumber(release) < firstMinorReplacingFlags
-  const defaultServers = keepsDefault ? splitEtcdServers(getDefaultServers(release)) : []
+  const defaultServers = keepsDefault ? listDefaultEtcdServers(release) : []
   return [...new Set([...defaultServers, ...serversInFlags])].toSorted()
-}
-
-/** Source: `GetEtcdEndpoint` in pkg/etcd of loft-sh/vcluster. */
-function getDefaultServers(release: RenderedRelease): string {
-  const { store } = release.topology
-  if (store === 'external-etcd')
-    return read.string(
-      release.effectiveValues,
-      splitDottedPath('controlPlane.backingStore.etcd.external.endpoint'),
-    )
-  if (store === 'deployed-etcd')
-    return `${read.string(findReleaseObjects(release).etcd?.object, ['metadata', 'name'])}:2379`
-  return store === 'embedded-etcd' ? '127.0.0.1:2379' : 'unix:///data/kine.sock'
 }
