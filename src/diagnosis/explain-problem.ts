@@ -17,6 +17,7 @@ import { identifyDiagnosedCluster } from './diagnosed-cluster.ts'
 import { selectCauses } from './select-causes.ts'
 import type { SubjectOfLine } from './evidence/subject.ts'
 import { buildAdmissionAnswer } from './admission/installation.ts'
+import { buildRestorePodAnswer } from './admission/restore-pod.ts'
 
 // Explains one problem. A problem is a symptom of one object in the pasted text, and that object is its
 // "subject". The explanation has an "answer" for each possible cause: its title, how to confirm it, and how
@@ -53,7 +54,8 @@ export function explainProblem(
   const generalCommand = suggestGeneralCommand(investigation)
   const { evidence: parsedOutput } = outputWithClusters
   const mainAnswer = replaceCheckIfAlreadyPasted(
-    buildAdmissionAnswer(causes.mainCause, investigation, fileFacts) ??
+    buildRestorePodAnswer(causes.mainCause, investigation, fileFacts) ??
+      buildAdmissionAnswer(causes.mainCause, investigation, fileFacts) ??
       buildCauseAnswer(causes.mainCause, investigation, fileFacts),
     generalCommand,
     parsedOutput,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { restoringAnnotation } from '../operate/runbook/stores/procedure.ts'
+import { restoringAnnotation } from '../operate/runbook/stores/restoring-mark.ts'
 import { type DiagnosisInput, diagnoseInput, loadDiagnosisReferenceData } from './index.ts'
 
 const facts = await loadDiagnosisReferenceData()

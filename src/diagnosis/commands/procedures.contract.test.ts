@@ -170,7 +170,7 @@ const isVerifying = (line: string): boolean =>
     line,
   )
 const isChanging = (line: string): boolean =>
-  changingCommand(line) !== undefined ||
+  (!line.includes('--dry-run=server') && changingCommand(line) !== undefined) ||
   /^(?:mysql|pg_restore --single|mv|systemctl restart|terraform apply|vcluster snapshot)\b(?! get)/.test(line)
 const savesData =
   /^(?:etcdctl snapshot save|pg_dump|mysqldump|vcluster snapshot create(?!.*docker)|kubectl create --filename)/
@@ -210,12 +210,13 @@ describe('in a shell', () => {
     () => {
       // Each trial makes one command of a block fail. `kubectl port-forward` is exempt because it runs in the
       // background and is checked with `kill -0`, and `curl` because `sh` gets no script from it and does
-      // nothing. `systemctl is-active` answers by failing.
+      // nothing. `systemctl is-active` answers by failing, and a dry run stops only at a rejection.
       const trials = recordCalls().flatMap((calls, index) =>
         calls.length < 2
           ? []
           : [...new Set(calls.map((call) => lineOf(call).replace(/(?:\.\/work\.|\d{8}-\d{6})[^]*/, '')))]
               .filter((line) => !/^(?:kubectl port-forward|curl|rm|systemctl is-active)/.test(line))
+              .filter((line) => !/--dry-run=server|kind: Pod/.test(line))
               .map((line) => ({ line, text: blocks[index] ?? '' })),
       )
       const groups = trials.map(({ line, text }) => [

@@ -1,5 +1,9 @@
 import { t } from '../../i18n/index.ts'
-import { type BackupMethod, chooseBackupMethod } from '../../core/cluster/topology/backup-method.ts'
+import {
+  type BackupMethod,
+  chooseBackupMethod,
+  describeRestoreNeeds,
+} from '../../core/cluster/topology/backup-method.ts'
 import {
   getInstallerOperations,
   getConfiguredInstaller,
@@ -34,6 +38,7 @@ import {
 import { buildSqliteFileRestoreBlocks } from './stores/sqlite-file.ts'
 import { chooseChartLabelSource } from './deployed-version.ts'
 import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
+import { listOtherEtcdServers } from '../../core/cluster/topology/store-flags.ts'
 
 // The runbook's sections on backup and restore. This file chooses the procedure that fits the backing store;
 // the folder `stores` has the procedures.
@@ -111,7 +116,11 @@ export function buildDamagedDatabaseSection(context: RunbookContext): RunbookSec
 export function buildDataBackupBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const saveValuesCommands = buildValuesBackupCommands(context)
   const storeBlocks = chooseProcedures(context).backUp(context, saveValuesCommands)
-  const blocks = [...explainMissingSnapshot(context), ...addPauseIfNeeded(context, storeBlocks)]
+  const blocks = [
+    ...explainOtherStore(context),
+    ...explainMissingSnapshot(context),
+    ...addPauseIfNeeded(context, storeBlocks),
+  ]
 
   // The store's backup script also saves the values. Without such a script, they need a block of their own.
   const hasBackupScript = listProgramCalls(storeBlocks).length > 0
@@ -150,7 +159,7 @@ function addRestoreSafeguards(
   if (storeBlocks.length === 0) return []
 
   const guardedBlocks = addKubeContextGuards(context, storeBlocks)
-  const restoreBlocks = addPauseIfNeeded(context, guardedBlocks)
+  const restoreBlocks = [...explainOtherStore(context), ...addPauseIfNeeded(context, guardedBlocks)]
   if (hasPrivateNodes(context.view.effectiveValues)) {
     return [...restoreBlocks, runbookBlock.text(describeRestoredPrivateNodes())]
   }
@@ -194,6 +203,17 @@ function canRunVclusterSnapshot({ config }: RunbookContext): boolean {
   return findHelmRecordNamespace(installer, config.release) === config.release.namespace
 }
 
+/** vCluster keeps its own records in the backing store, so a backup without any object passes our checks. */
+function explainOtherStore({ view, topology, distro }: RunbookContext): readonly RunbookBlock[] {
+  const servers = listOtherEtcdServers({ ...view, topology }, distro)
+  if (servers.length === 0) return []
+  return [
+    runbookBlock.warning(
+      t`With --etcd-servers, the API server keeps its objects at ${servers.join(', ')}. Unless that is the backing store, the commands below do not cover them: back up and restore that store with its own tools.`,
+    ),
+  ]
+}
+
 /** Returns a warning if `vcluster snapshot`, which the user would expect, cannot be used here. */
 function explainMissingSnapshot(context: RunbookContext): readonly RunbookBlock[] {
   const method = getBackupMethod(context)
@@ -218,6 +238,12 @@ function explainBackupLimits(context: RunbookContext): readonly RunbookBlock[] {
     )
   }
   blocks.push(runbookBlock.text(t`Volumes of workloads are not part of this backup.`))
+  const restoreNeeds = describeRestoreNeeds(context.view.effectiveValues, {
+    usesVclusterRestore:
+      chooseProcedures(context) === snapshotProcedures || hasScheduledSqliteBackups(context),
+  })
+  if (restoreNeeds !== '' && context.dataVolume?.kind !== 'emptyDir')
+    blocks.push(runbookBlock.text(restoreNeeds))
   if (context.distro === 'k8s') {
     const { certificatesSecret } = getSecretAndLeaseNames(context)
     blocks.push(

@@ -9,6 +9,8 @@ import {
   type ShellWord,
 } from '../../core/text/shell/command.ts'
 import {
+  assignShellVariable,
+  joinCommandLines,
   declarePlaceholderVariable,
   prependShellCheck,
   buildShellAssertion,
@@ -123,13 +125,25 @@ export function buildReleaseExistsGuard(namespace: ShellWord, name: ShellWord): 
   return buildObjectsExistGuard(releaseQuery)
 }
 
-/** Builds a variant of the release guard for a release that is gone: `query` prints what it left behind. */
+/**
+ * Builds a variant of the release guard for a release that is gone: `query` prints the PersistentVolumes that
+ * it left behind. A list that fails says nothing about them.
+ */
 export const buildRemainsExistGuard = (query: PrintedCommand, remains: string): PrintedCommand =>
-  buildObjectsExistGuard(query, `kubectl finds no ${remains} of this virtual cluster. ${wrongClusterAdvice}`)
+  joinCommandLines(
+    buildShellAssertion(
+      assignShellVariable('volumes', query),
+      'kubectl could not list the PersistentVolumes, so yours may still exist. The recovery needs the right to list, read and patch them.',
+    ),
+    buildShellAssertion(
+      shellCode`test -n "$volumes"`,
+      `kubectl finds no ${remains} of this virtual cluster. ${wrongClusterAdvice}`,
+    ),
+  )
 
-function buildObjectsExistGuard(query: PrintedCommand, message = releaseGuardMessage): PrintedCommand {
+function buildObjectsExistGuard(query: PrintedCommand): PrintedCommand {
   const anyOutputTest = pipeCommands(query, buildShellCommand('grep -q', '.'))
-  return buildShellAssertion(anyOutputTest, message)
+  return buildShellAssertion(anyOutputTest, releaseGuardMessage)
 }
 
 /**

@@ -79,13 +79,14 @@ function strangers({ args }: Call, input: RunbookInput, own: ReadonlySet<string>
     )
   }
   const container = option(words, '--container')
+  const isHelperContainer = container === 'restore' && args.some((arg) => arg.includes('-restore'))
   const namespace = option(words, '--namespace')
   const selector =
     option(words, '--selector')?.replace('app in (vcluster,vcluster-etcd)', 'app=vcluster').split(',') ?? []
   const files = ['--cacert', '--cert', '--key'].flatMap((name) => (end < 0 ? [] : (option(args, name) ?? [])))
   return [
     ...refs.filter((ref) => !isKnown(ref)),
-    ...(container === undefined || known.containers.has(container) ? [] : [container]),
+    ...(container === undefined || known.containers.has(container) || isHelperContainer ? [] : [container]),
     ...(namespace === undefined ||
     [input.config.release.namespace, 'kube-system'].includes(namespace) ||
     namespace.startsWith(leader)
@@ -98,7 +99,9 @@ function strangers({ args }: Call, input: RunbookInput, own: ReadonlySet<string>
 
 /** Objects that the runbook creates. */
 function ownObjects(calls: readonly Call[]): ReadonlySet<string> {
-  const objects = calls.flatMap(({ input }) => (input === '' ? [] : loadAll(input)))
+  const objects = calls.flatMap(({ input, args }) =>
+    input === '' || args.includes('--dry-run=server') ? [] : loadAll(input),
+  )
   const created = objects.map((object) => {
     const { kind, metadata } = object as { kind: string; metadata: { name: string } }
     // A restore is given the name of a backup.

@@ -4,7 +4,7 @@ import { Button } from '../../../ui/Button.tsx'
 import { LabelledRow } from '../../../ui/Group.tsx'
 import { Panel } from '../../../ui/Panel.tsx'
 import type { FieldGroup, FormRow } from '../../../wizard/form/step.ts'
-import { getManualBackupAdvice } from '../../../wizard/steps/persistence/backups.ts'
+import { getManualBackupAdvice, getRestoreAdvice } from '../../../wizard/steps/persistence/backups.ts'
 import { openRunbookChapter } from '../../base/state/output-view.ts'
 import { useWizard } from '../../base/state/store.ts'
 import { HideLicenceTagsContext } from '../fields/LicenceTag.tsx'
@@ -29,7 +29,9 @@ const sectionAnchor = 'backups'
 export function Backups({ group }: { readonly group: FieldGroup }): React.JSX.Element {
   const titleId = useId()
   const adviceId = `${titleId}-help`
-  const advice = useWizard(({ config, view }) => getManualBackupAdvice(config, view))
+  const advice = useWizard(({ config, view }) =>
+    `${getManualBackupAdvice(config, view)} ${getRestoreAdvice(config, view)}`.trim(),
+  )
   return (
     <div data-path={sectionAnchor}>
       <Panel className={styles['panel']}>

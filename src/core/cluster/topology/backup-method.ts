@@ -1,6 +1,8 @@
 import type { JsonObject } from '../../text/json.ts'
 import { resolveDistro } from './distro.ts'
 import type { Store } from './topology.ts'
+import { t } from '../../../i18n/index.ts'
+import { hasPrivateNodes } from './paths.ts'
 
 /** How the data of a virtual cluster is backed up. */
 export type BackupMethod =
@@ -25,4 +27,19 @@ export function chooseBackupMethod(store: Store, values: JsonObject, chartMinor:
   if (isExternalStore) return 'own'
   if (chartMinor < firstChartMinorWithSnapshots) return 'volume'
   return resolveDistro(values, chartMinor) === 'k0s' ? 'volume' : 'snapshot'
+}
+
+/** Says what a restore needs from the host cluster, and a backup does not; empty if there is nothing. */
+export function describeRestoreNeeds(
+  values: JsonObject,
+  { usesVclusterRestore }: { readonly usesVclusterRestore: boolean },
+): string {
+  const sentences: string[] = []
+  if (!hasPrivateNodes(values))
+    sentences.push(
+      t`Once workloads have volumes, a restore needs the right to read and patch PersistentVolumes.`,
+    )
+  if (usesVclusterRestore)
+    sentences.push(t`Under a CPU or memory quota, the restore pod needs the defaults of a LimitRange.`)
+  return sentences.join(' ')
 }

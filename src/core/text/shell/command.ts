@@ -174,14 +174,16 @@ function describeCall(commandName: string, parts: readonly CommandPart[]): Omit<
     innerProgram === undefined
       ? classifyChangeScope(program, args)
       : classifyChangeScope(innerProgram, innerArgs)
-  // With `--local`, kubectl reads a file and sends no request.
-  const isLocal = program === 'kubectl' && parts.filter(isOption).some(([name]) => name === '--local')
+  // With `--local`, kubectl reads a file and sends no request. A dry run stores nothing.
+  const isHarmless =
+    program === 'kubectl' &&
+    parts.filter(isOption).some(([name]) => name === '--local' || name === '--dry-run')
   return {
     program,
     args,
     readFiles: listFiles(parts, 'reads'),
     writtenFiles: listFiles(parts, 'writes'),
-    changeScope: isLocal ? 'nothing' : changeScope,
+    changeScope: isHarmless ? 'nothing' : changeScope,
   }
 }
 

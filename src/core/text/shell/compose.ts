@@ -150,6 +150,9 @@ export function buildShellAssertion(
   return wrapInBraces(shellCode` ${check} || ${failureGroup}; `)
 }
 
+export const defineShellFunction = (name: string, ...commands: readonly PrintedCommand[]): PrintedCommand =>
+  shellCode`${name}() ${wrapInBraces(indentCommands(commands))}`
+
 function wrapInBraces({ text, programCalls }: PrintedCommand): PrintedCommand {
   return { text: ['{', text, '}'].join(''), programCalls }
 }

@@ -103,8 +103,7 @@ export function formatTemplateAsShellCode(template: TextTemplate): string | null
   let code = ''
   for (const piece of template) {
     if (typeof piece === 'string') {
-      if (unsupportedSyntaxPattern.test(piece)) return null
-      trackOpenMarks(piece, openMarks)
+      if (unsupportedSyntaxPattern.test(trackOpenMarks(piece, openMarks))) return null
       code += piece
     } else {
       const reference = `\${${piece.variable}}`
@@ -119,11 +118,14 @@ export function formatTemplateAsShellCode(template: TextTemplate): string | null
 
 /**
  * Updates `openMarks` with the quotation marks and parentheses that a piece of shell code opens and closes.
+ * Returns the code without its text in single quotes.
  */
-function trackOpenMarks(code: string, openMarks: string[]): void {
+function trackOpenMarks(code: string, openMarks: string[]): string {
+  let unquotedCode = ''
   for (let index = 0; index < code.length; index += 1) {
     const character = code.charAt(index)
     const innermostMark = openMarks.at(-1)
+    if (innermostMark !== "'") unquotedCode += character
     if (innermostMark === "'") {
       if (character === "'") openMarks.pop()
     } else if (character === '\\') {
@@ -139,4 +141,5 @@ function trackOpenMarks(code: string, openMarks: string[]): void {
       openMarks.pop()
     }
   }
+  return unquotedCode
 }

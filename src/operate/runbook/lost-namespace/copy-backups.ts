@@ -26,7 +26,12 @@ import {
   formatRcloneFolder,
   buildVolumeReaderCommands,
 } from '../stores/backup-job.ts'
-import { buildCreateObjectCommand, jsonVariableSlot, toJsonWordWithVariables } from '../stores/procedure.ts'
+import {
+  buildCreateObjectCommand,
+  jsonVariableSlot,
+  type TemporaryPod,
+  toJsonWordWithVariables,
+} from '../stores/procedure.ts'
 import { buildPatchVolumeCommand, buildReadVolumeCommand } from '../stores/workload-volumes.ts'
 import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { buildEnsureNamespaceCommands } from './namespace.ts'
@@ -153,7 +158,7 @@ function buildVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
       assignShellVariable('phase', buildReadVolumeCommand(context, volume, '.status.phase')),
       shellCode`if test "$claim,$phase" != ${`${jobClaim},Bound`}; then${indentCommands(buildBindCommands(context, copyClaim))}fi`,
       ...reader.startCommands,
-      ...buildDownloadCommands(context, reader.kindAndName, folder),
+      ...buildDownloadCommands(reader, folder),
       shellCode`folders="$folders "${folder}`,
       ...cleanUp,
     ),
@@ -207,22 +212,18 @@ function buildBindCommands(context: RunbookContext, name: string): readonly Prin
   ]
 }
 
-function buildDownloadCommands(
-  context: RunbookContext,
-  pod: string,
-  folder: ShellWord,
-): readonly PrintedCommand[] {
+function buildDownloadCommands(pod: TemporaryPod, folder: ShellWord): readonly PrintedCommand[] {
   const file = wordWithShellVariables('$file')
   const download = getWorkFilePath('download')
   const { listBackupsCommand, printBackupCommand } = buildVolumeReaderCommands(file)
   return [
     buildShellCommand('mkdir -p', folder),
-    assignShellVariable('files', kubectl(context, 'exec', pod, listBackupsCommand)),
+    assignShellVariable('files', pod.buildExecCommand(listBackupsCommand)),
     buildLoopOverVariable(
       'file',
       'files',
       shellCode`case "$file" in */*) continue ;; *.db | *.tar.gz) ;; *) continue ;; esac`,
-      kubectl(context, 'exec', pod, printBackupCommand, redirectToFile(download)),
+      pod.buildExecCommand(printBackupCommand, redirectToFile(download)),
       buildShellCommand('mv', download, concatShellWords(folder, '/', file)),
     ),
   ]

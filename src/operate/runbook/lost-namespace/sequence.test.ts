@@ -15,7 +15,8 @@ import tools from '../../../core/text/shell/tools.json'
 const kubectl = `
   case "$*" in
     config*) echo "\${CURRENT-CONTEXT}" ;;
-    'get sts,'* | 'get pv --'*) echo found ;;
+    'get sts,'*) echo found ;;
+    'get pv --'*) test -z "\${FORBIDDEN-}" && echo "\${LISTED-found}" ;;
     'get namespace '*) echo "\${NAMESPACE-}" ;;
     'get statefulset/'*) echo "\${STATE-1,}" ;;
     *claimRef.namespace*) case $3 in foreign.*) echo other ;; *) echo team ;; esac ;;
@@ -45,7 +46,7 @@ test.each([
 ])('for %s, it asks for each variable, erases no volume and needs no other section', async (_, values) => {
   const { all, words } = (await chaptersOf(values)).chapter('lost-namespace')
   const script = all.join('\n')
-  const used = new Set(script.match(/(?<=\$\{?)(?!ZSH_)[A-Z_]+/g))
+  const used = new Set(script.match(/(?<=\$\{?)(?!ZSH_|SKIP_DRY_RUN)[A-Z_]+/g))
   expect(new Set(script.match(/^[A-Z_]+(?==)/gm))).toEqual(used)
   expect(all[0]).toBe("HOST_CONTEXT='CONTEXT'")
   expect(script).not.toContain('"Delete"')
@@ -63,6 +64,8 @@ test.each<[Texts, string, string?]>([
   [{ VOLUMES: 'old.web foreign.data-shop-0' }, 'not from team'],
   [{ VOLUMES: 'old.web older.web' }, 'the same claim'],
   [{ VOLUMES: 'old.data-shop-etcd-0 old.data-shop-etcd-2' }, 'all etcd members', 'deployed etcd'],
+  [{ FORBIDDEN: 'yes' }, 'yours may still exist'],
+  [{ LISTED: '' }, 'finds no volume'],
   [{ NAMESPACE: 'Terminating' }, 'still being deleted'],
   [{ CURRENT: 'production' }, 'HOST_CONTEXT'],
 ])('no volume is reserved with %j', async (variables, reason, store = 'embedded SQLite') => {

@@ -19,9 +19,6 @@ import { buildRemainsExistGuard, addGuardToBlock } from '../host-guard.ts'
 import type { RunbookContext } from '../runbook-context.ts'
 import { listMemberClaims } from '../stores/etcd.ts'
 import {
-  buildReadRestoreStateCommand,
-  buildRemoveRestoringMarkCommand,
-  unfinishedRestoreMessage,
   buildStartWorkloadCommands,
   buildStopControlPlaneForRestore,
   buildStopWorkloadCommands,
@@ -40,6 +37,11 @@ import {
   buildGetIfExistsCommand,
 } from '../write.ts'
 import { buildNotTerminatingCheck } from './namespace.ts'
+import {
+  buildReadRestoreStateCommand,
+  buildRemoveRestoringMarkCommand,
+  unfinishedRestoreMessage,
+} from '../stores/restoring-mark.ts'
 
 // Gives the volumes that outlived a namespace to its new claims. The user names them in `$VOLUMES`, because
 // an earlier installation may have left volumes for the same claims. No command here erases one.
@@ -74,7 +76,7 @@ export function buildListVolumesBlock(namespace: string, kubeContext?: string): 
       ]),
       shellCode`awk -v ${`claims= ${namespace}/`} 'NR == 1 || index($0, claims)'`,
     ),
-    t`These volumes still exist, whether Released or Bound. Ignore those that AGE shows to be newer than the deletion. If a CLAIM has several older ones, the last is usually yours, and the others are from earlier installations. If none is listed, check the namespace and the context of kubectl.`,
+    t`These volumes still exist, whether Released or Bound. Ignore those that AGE shows to be newer than the deletion. If a CLAIM has several older ones, the last is usually yours, and the others are from earlier installations. If none is listed, check the namespace and the context of kubectl. "Forbidden" proves nothing: ask an administrator for the list.`,
   )
 }
 

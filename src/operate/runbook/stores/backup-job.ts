@@ -168,8 +168,8 @@ function buildReaderPodCommands(
   cronJob: Workload,
   execArgs: readonly CommandPart[],
 ): readonly PrintedCommand[] {
-  const { startCommands, kindAndName, deleteCommand } = buildReaderPod(context, cronJob)
-  return [...startCommands, kubectl(context, 'exec', kindAndName, ...execArgs), deleteCommand]
+  const { startCommands, buildExecCommand, deleteCommand } = buildReaderPod(context, cronJob)
+  return [...startCommands, buildExecCommand(...execArgs), deleteCommand]
 }
 
 /** @param variables replace each `jsonVariableSlot` in the job's pod */
@@ -179,8 +179,13 @@ export function buildReaderPod(
   ...variables: readonly ShellWord[]
 ): TemporaryPod {
   const overrides = { metadata: { labels: podLabels }, spec: buildReaderPodSpec(podSpec, container) }
-  const image = read.string(container, ['image'])
-  return buildTemporaryPod(context, `${name}-reader`, image, toJsonWordWithVariables(overrides, ...variables))
+  const nameAndImage = { name: read.string(container, ['name']), image: read.string(container, ['image']) }
+  return buildTemporaryPod(
+    context,
+    `${name}-reader`,
+    nameAndImage,
+    toJsonWordWithVariables(overrides, ...variables),
+  )
 }
 
 /**

@@ -7,6 +7,7 @@ import { buildHelperPod } from './helper-pod.ts'
 import { buildWaitForNoPodsCommand } from './procedure.ts'
 import { listStoreClaims } from './volumes.ts'
 import { buildRetainVolumesCommands } from './workload-volumes.ts'
+import { prependDryRun } from './dry-run/dry-run.ts'
 
 // A damaged SQLite database makes `vcluster restore` fail. This file builds the script that moves the
 // database out of the way.
@@ -35,15 +36,16 @@ export function buildMoveDatabaseScript(context: RunbookContext): PrintedCommand
 
   const helperPod = buildHelperPod(context, controlPlane, claimName, sqliteFolder)
   const moveFilesCommand = buildExecCommandForImage('busybox', 'sh', '-ec', moveFilesScript, sqliteFolder)
-  return buildFailFastSubshell(
+  const script = buildFailFastSubshell(
     buildControlPlaneStoppedCheck(context),
     // These commands make the volumes of the workloads outlive their claims.
     ...buildRetainVolumesCommands(context),
     buildWaitForNoPodsCommand(context, controlPlane),
     ...helperPod.startCommands,
-    kubectl(context, 'exec', helperPod.kindAndName, moveFilesCommand),
+    helperPod.buildExecCommand(moveFilesCommand),
     helperPod.deleteCommand,
   )
+  return prependDryRun(context, script, [helperPod.dryRun])
 }
 
 function buildControlPlaneStoppedCheck(context: RunbookContext): PrintedCommand {

@@ -35,6 +35,7 @@ import {
   runWithWorkFolder,
   getWorkFilePath,
 } from '../../../core/text/shell/backup-files.ts'
+import { prependDryRun } from './dry-run/dry-run.ts'
 
 // The runbook's commands to back up and restore a virtual cluster whose backing store is an external
 // PostgreSQL or MySQL database. Each script keeps its intermediate files in a temporary work folder.
@@ -197,7 +198,7 @@ export const databaseProcedures: BackupProcedures = {
       buildBackupNamePrompt(),
       runbookBlock.titledCommand(
         t`Replace the database with the dump`,
-        runWithWorkFolder(...commands),
+        prependDryRun(context, runWithWorkFolder(...commands)),
         `${t`This also replaces the tables of other virtual clusters in the same database.`} ${formatRestoreRetryNote()}`,
       ),
     ]

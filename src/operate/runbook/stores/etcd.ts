@@ -12,8 +12,13 @@ import {
 } from '../../../core/text/shell/command.ts'
 import { buildLoopOverWords } from '../../../core/text/shell/compose.ts'
 import { read } from '../../../core/text/values/tree.ts'
-import { readContainerArgument, type NamedWorkload, type RunbookContext } from '../runbook-context.ts'
-import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
+import {
+  listNamedWorkloads,
+  readContainerArgument,
+  type NamedWorkload,
+  type RunbookContext,
+} from '../runbook-context.ts'
+import { type RunbookBlock, runbookBlock } from '../write.ts'
 import {
   wrapWithEtcdConnection,
   getDeployedEtcdAccess,
@@ -43,6 +48,7 @@ import {
   runWithWorkFolder,
   getWorkFilePath,
 } from '../../../core/text/shell/backup-files.ts'
+import { prependDryRun } from './dry-run/dry-run.ts'
 
 // The runbook's commands to back up and restore deployed or external etcd with etcdctl and etcdutl. Each
 // script keeps its intermediate files in a temporary work folder.
@@ -148,6 +154,9 @@ export function buildDeployedRestoreBlocks(context: RunbookContext): readonly Ru
   const areAllPodsListed = pods.length > 0 && pods.length >= replicas
   if (!storage || !areAllPodsListed) return []
 
+  // The helper pods differ only in their claim, and run one after the other.
+  const [firstClaim = ''] = listMemberClaims(etcdWorkload)
+  const { dryRun } = buildHelperPod(context, etcdWorkload, firstClaim, storage.dataFolder)
   const restoreScript = runWithWorkFolder(
     // First, the snapshot is unpacked into a data folder for each pod, which proves that it is intact. The
     // next command proves that it has data. Only then is anything stopped.
@@ -163,7 +172,7 @@ export function buildDeployedRestoreBlocks(context: RunbookContext): readonly Ru
   return [
     runbookBlock.titledCommand(
       t`Stop etcd, replace its data with the snapshot, and start it`,
-      restoreScript,
+      prependDryRun(context, restoreScript, [dryRun], listNamedWorkloads(context)),
       `${t`A damaged file changes nothing. The previous data stays on each volume, which needs space for both.`} ${formatRestoreRetryNote()}`,
     ),
   ]
@@ -242,19 +251,9 @@ function buildCopyToVolumeCommands(
     'member',
     etcdWorkload.pods,
     ...helperPod.startCommands,
-    kubectl(
-      context,
-      'exec',
-      helperPod.kindAndName,
-      buildExecCommandForImage('busybox', 'rm', '-rf', stagingFolder),
-    ),
-    kubectl(context, 'cp', unpackedFolder, `${helperPod.name}:${stagingFolder}`),
-    kubectl(
-      context,
-      'exec',
-      helperPod.kindAndName,
-      buildExecCommandForImage('busybox', 'sh', '-ec', swapDataScript, dataFolder),
-    ),
+    helperPod.buildExecCommand(buildExecCommandForImage('busybox', 'rm', '-rf', stagingFolder)),
+    helperPod.buildUploadCommand(unpackedFolder, stagingFolder),
+    helperPod.buildExecCommand(buildExecCommandForImage('busybox', 'sh', '-ec', swapDataScript, dataFolder)),
   )
   return [copyLoop, helperPod.deleteCommand]
 }

@@ -7,6 +7,8 @@ import {
   toInputFileArgument,
   redirectToFile,
   concatShellWords,
+  type CommandPart,
+  type ShellOption,
   type ShellWord,
 } from '../../../core/text/shell/command.ts'
 import {
@@ -22,6 +24,8 @@ import type { NamedWorkload, RunbookContext } from '../runbook-context.ts'
 import { type CommandTarget, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { buildRetainVolumesCommands } from './workload-volumes.ts'
 import { currentTimeWord, runWithWorkFolder } from '../../../core/text/shell/backup-files.ts'
+import { type DryRun, buildDryRunRequest, dryRunOption, prependDryRun } from './dry-run/dry-run.ts'
+import { buildRemoveRestoringMarkCommand, restoringAnnotation } from './restoring-mark.ts'
 
 // The shell commands that the backup and restore procedures of all backing stores share. A `ShellWord` is one
 // argument of a shell command, which may contain variables.
@@ -145,30 +149,6 @@ export const buildStartWorkloadCommands = (
 ]
 
 /**
- * This annotation marks a control plane whose restore has not finished, so that nobody starts it on
- * half-restored data. While it is set, the backup script fails, and `diagnose` does not advise starting the
- * control plane.
- *
- * vCluster's own annotation `loft.sh/restoring` is no substitute: it is missing after an error, and in a
- * restore without the vcluster CLI.
- */
-export const restoringAnnotation = 'vcluster-wizard/restoring'
-
-/** Sets `$state`. `0,true` means that the control plane has no replicas, and is marked as being restored. */
-export function buildReadRestoreStateCommand(
-  context: RunbookContext,
-  replicasField = '.spec.replicas',
-): PrintedCommand {
-  const output = `jsonpath={${replicasField}},{.metadata.annotations.${restoringAnnotation}}`
-  return assignShellVariable(
-    'state',
-    kubectl(context, 'get', context.controlPlane.kindAndName, ['--output', output]),
-  )
-}
-
-export const unfinishedRestoreMessage = 'a restore has not finished. Run it again first.'
-
-/**
  * Prepares a restore: retains the volumes of workloads, marks the control plane as restoring, and stops it.
  */
 export const buildStopControlPlaneForRestore = (context: RunbookContext): readonly PrintedCommand[] => [
@@ -179,42 +159,62 @@ export const buildStopControlPlaneForRestore = (context: RunbookContext): readon
   ...buildStopWorkloadCommands(context, context.controlPlane),
 ]
 
-// A trailing hyphen makes kubectl remove the annotation.
-export const buildRemoveRestoringMarkCommand = (context: RunbookContext): PrintedCommand =>
-  kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}-`)
-
 /** Ends a restore: removes the mark, and starts the control plane. */
 export const buildStartControlPlaneAfterRestore = (context: RunbookContext): readonly PrintedCommand[] => [
   buildRemoveRestoringMarkCommand(context),
   ...buildStartWorkloadCommands(context, context.controlPlane),
 ]
 
-export const buildCreateObjectCommand = (target: CommandTarget, objectJson: ShellWord): PrintedCommand =>
-  pipeCommands(buildShellCommand('printf', '%s', objectJson), kubectl(target, 'create', ['--filename', '-']))
+export const buildCreateObjectCommand = (
+  target: CommandTarget,
+  objectJson: ShellWord,
+  ...options: readonly ShellOption[]
+): PrintedCommand =>
+  pipeCommands(
+    buildShellCommand('printf', '%s', objectJson),
+    kubectl(target, 'create', ...options, ['--filename', '-']),
+  )
 
 export interface TemporaryPod {
-  readonly name: string
   /** `pod/NAME`, for kubectl. */
   readonly kindAndName: string
   /** The commands that start the pod. The first one deletes a pod that a failed run has left behind. */
   readonly startCommands: readonly PrintedCommand[]
   readonly deleteCommand: PrintedCommand
+  readonly dryRun: DryRun
+  /** This and the next command name the container, because an injected sidecar may come first. */
+  readonly buildExecCommand: (...parts: readonly CommandPart[]) => PrintedCommand
+  readonly buildUploadCommand: (source: ShellWord, destination: string) => PrintedCommand
 }
 
 export function buildTemporaryPod(
   target: CommandTarget,
   name: string,
-  image: string,
+  container: { readonly name: string; readonly image: string },
   overrides: ShellWord,
 ): TemporaryPod {
   const kindAndName = `pod/${name}`
   const deleteCommand = kubectl(target, 'delete', kindAndName, ['--ignore-not-found'])
+  const buildRunCommand = (...options: readonly ShellOption[]) =>
+    kubectl(target, 'run', name, ...options, ['--image', container.image], ['--overrides', overrides])
+  const containerOption: ShellOption = ['--container', container.name]
   const startCommands = [
     deleteCommand,
-    kubectl(target, 'run', name, ['--image', image], ['--overrides', overrides]),
+    buildRunCommand(),
     kubectl(target, 'wait', kindAndName, ['--for', 'condition=Ready'], ['--timeout', '5m']),
   ]
-  return { name, kindAndName, startCommands, deleteCommand }
+  return {
+    kindAndName,
+    startCommands,
+    deleteCommand,
+    dryRun: {
+      commands: [buildDryRunRequest(buildRunCommand(dryRunOption))],
+      leftoverSelector: `run=${name}`,
+    },
+    buildExecCommand: (...parts) => kubectl(target, 'exec', kindAndName, containerOption, ...parts),
+    buildUploadCommand: (source, destination) =>
+      kubectl(target, 'cp', source, `${name}:${destination}`, containerOption),
+  }
 }
 
 /** Marks where `toJsonWordWithVariables` inserts a shell variable. */
@@ -261,14 +261,17 @@ function buildCheckAndStopBlocks(
   if (checks.length === 0) {
     return [
       runbookBlock.introduction(t`Make sure that the backup is complete, then stop the control plane:`),
-      runbookBlock.titledCommand(t`Stop the control plane`, buildFailFastSubshell(...stopCommands)),
+      runbookBlock.titledCommand(
+        t`Stop the control plane`,
+        prependDryRun(context, buildFailFastSubshell(...stopCommands)),
+      ),
     ]
   }
   return [
     buildBackupNamePrompt(),
     runbookBlock.titledCommand(
       t`Check the backup, and stop the control plane`,
-      runWithWorkFolder(...checks, ...stopCommands),
+      prependDryRun(context, runWithWorkFolder(...checks, ...stopCommands)),
     ),
   ]
 }

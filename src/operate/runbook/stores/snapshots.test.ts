@@ -72,7 +72,7 @@ test('a restore labels a claim only if the StatefulSet has created one', async (
   const [own, given] = [await factsOf({}), await factsOf('SQLite on a given claim')]
   const claimCalls = (blocks: readonly RunbookBlock[]) =>
     listProgramCalls(blocks).flatMap(({ args }) => (args[1]?.startsWith('pvc/') ? args.join(' ') : []))
-  expect(claimCalls(restore(own))).toEqual(['get pvc/data-shop-0', 'patch pvc/data-shop-0'])
+  expect(claimCalls(restore(own)).slice(-2)).toEqual(['get pvc/data-shop-0', 'patch pvc/data-shop-0'])
   expect(claimCalls(restore(given))).toEqual([])
   expect(run(restore(own)).calls).toContain(
     'kubectl get pvc/data-shop-0 --ignore-not-found --output=name --namespace=team',
@@ -98,5 +98,7 @@ test('the database is moved in the claim of the user, with the files of its log'
   expect(calls.find((call) => call.startsWith('kubectl run'))).toMatch(
     /"mountPath":"\/data".*"claimName":"mine"/,
   )
-  expect(machine.run(text, { FAILING: calls[0] ?? '' }).err).toContain('control plane is running')
+  expect(
+    machine.run(text, { FAILING: calls.find((call) => call.startsWith('kubectl wait')) ?? '' }).err,
+  ).toContain('control plane is running')
 })

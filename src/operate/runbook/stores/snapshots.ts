@@ -14,11 +14,12 @@ import {
   pipeCommands,
   shellCode,
 } from '../../../core/text/shell/compose.ts'
-import { isEffectiveSettingTrue, type RunbookContext } from '../runbook-context.ts'
+import { isEffectiveSettingTrue, readObjectName, type RunbookContext } from '../runbook-context.ts'
 import { kubectl, type RunbookBlock, runbookBlock, buildGetIfExistsCommand } from '../write.ts'
 import {
   type BackupProcedures,
   backupToRestoreVariable,
+  buildCreateObjectCommand,
   buildScaleWorkloadCommand,
   buildStartControlPlaneAfterRestore,
   buildStopControlPlaneForRestore,
@@ -30,6 +31,20 @@ import {
 } from './snapshot-archive.ts'
 import { buildTakeSnapshotBlocks, buildSnapshotExistsCheck, type SnapshotCli } from './snapshot-cli.ts'
 import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
+import {
+  type DryRun,
+  buildDryRunRequest,
+  dryRunOption,
+  pipeToDryRun,
+  prependDryRun,
+} from './dry-run/dry-run.ts'
+import { buildPrintSecretUsageCommand } from './dry-run/freed-quota.ts'
+import {
+  buildPrintSnapshotPodCommand,
+  firstMinorWithOptionsSecret,
+  snapshotPodLabel,
+} from './dry-run/pod-models.ts'
+import { buildFirstClaim, buildLostClaimDryRun } from './volumes.ts'
 
 // The runbook's commands to back up and restore with `vcluster snapshot` and `vcluster restore`. They apply
 // to SQLite and embedded etcd, whose data is in the pods of the control plane.
@@ -38,6 +53,8 @@ import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
 const firstMinorWithSnapshotStatus = 30
 const firstMinorWithDriverOption = 34
 const firstMinorWithoutPausedAnnotation = 34
+
+const snapshotSelector = `app=${snapshotPodLabel}`
 
 export const snapshotProcedures: BackupProcedures = {
   backUp: (context, saveValuesCommands) => [
@@ -120,7 +137,7 @@ function buildPausedAnnotationCommands(context: RunbookContext): PausedAnnotatio
 
 /** Builds the script that verifies a snapshot, and restores it. */
 function buildRestoreScript(context: RunbookContext): PrintedCommand {
-  return buildFailFastSubshell(
+  const script = buildFailFastSubshell(
     // The archive is the copy of the snapshot that the user has downloaded.
     ...buildArchiveCheckCommands({ expectsSyncerMappings: hasSyncerMappingsInSnapshot(context) }),
     ...buildAddressCheckCommands(context),
@@ -132,6 +149,31 @@ function buildRestoreScript(context: RunbookContext): PrintedCommand {
     ...buildCliRestoreCommands(context, backupToRestoreVariable),
     ...buildStartControlPlaneAfterRestore(context),
   )
+  const claim = buildFirstClaim(context)
+  const unlabelledClaim = claim && { ...claim, metadata: { name: readObjectName(claim) } }
+  return prependDryRun(context, script, [
+    buildLostClaimDryRun(context, unlabelledClaim),
+    buildCliRestoreDryRun(context),
+  ])
+}
+
+/**
+ * The CLI also deletes the pods of workloads, but does not wait for them. So they free no part of a quota in
+ * time.
+ */
+export function buildCliRestoreDryRun(context: RunbookContext): DryRun {
+  const commands = [buildDryRunRequest(pipeToDryRun(context, buildPrintSnapshotPodCommand(context)))]
+  if (context.minor >= firstMinorWithOptionsSecret) {
+    const metadata = { name: 'vcluster-snapshot-options-dryrun', labels: { app: snapshotPodLabel } }
+    const secretJson = JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata })
+    commands.push(
+      buildDryRunRequest(
+        buildCreateObjectCommand(context, secretJson, dryRunOption),
+        buildPrintSecretUsageCommand(context, snapshotSelector),
+      ),
+    )
+  }
+  return { commands, leftoverSelector: snapshotSelector }
 }
 
 /** Builds commands that ask the CLI whether the snapshot exists at its address. An old CLI cannot tell. */
@@ -164,7 +206,7 @@ export function buildLabelFirstClaimCommands(context: RunbookContext): readonly 
  * it is gone. After a closed terminal, nothing else deletes it or its Secret.
  */
 export function buildDeleteEarlierRestoreCommand(context: RunbookContext): PrintedCommand {
-  return kubectl(context, 'delete', 'pod', ['--selector', 'app=vcluster-snapshot'], ['--timeout', '5m'])
+  return kubectl(context, 'delete', 'pod', ['--selector', snapshotSelector], ['--timeout', '5m'])
 }
 
 /**

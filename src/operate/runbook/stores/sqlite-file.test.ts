@@ -33,7 +33,7 @@ async function restore(variables: Texts) {
     BACKUP: 'file',
     ...variables,
   })
-  const calls = run.calls.join('\n')
+  const calls = run.calls.filter((call) => !call.includes('--dry-run')).join('\n')
   return {
     ...run,
     calls,

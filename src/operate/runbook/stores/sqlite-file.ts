@@ -21,23 +21,29 @@ import { buildHelperPod } from './helper-pod.ts'
 import {
   backupToRestoreVariable,
   buildCreateObjectCommand,
-  buildRemoveRestoringMarkCommand,
   buildScaleWorkloadCommand,
   buildStartControlPlaneAfterRestore,
   buildStopControlPlaneForRestore,
   incompleteBackupMessage,
-  buildReadRestoreStateCommand,
   type TemporaryPod,
 } from './procedure.ts'
 import { buildSyncerMappingsTest } from './snapshot-archive.ts'
 import {
   buildCliRestoreCommands,
+  buildCliRestoreDryRun,
   buildDeleteEarlierRestoreCommand,
   buildLabelFirstClaimCommands,
   describeCliRestoreResult,
   describeSnapshotRestore,
 } from './snapshots.ts'
-import { buildClaimFromTemplate, listStoreClaims } from './volumes.ts'
+import {
+  buildFirstClaim,
+  buildLostClaimDryRun,
+  buildReadClaimStateCommand,
+  listStoreClaims,
+} from './volumes.ts'
+import { buildReadRestoreStateCommand, buildRemoveRestoringMarkCommand } from './restoring-mark.ts'
+import { prependDryRun } from './dry-run/dry-run.ts'
 
 // Restores SQLite from a file on the user's machine, by way of the volume of the control plane. The files of
 // the backup job cannot be restored from their address, because `vcluster snapshot get` does not recognise
@@ -80,6 +86,11 @@ export function buildSqliteFileRestoreBlocks(context: RunbookContext): readonly 
       buildExecCommandForImage('vcluster', 'rm', fileOnVolume),
     ),
   )
+  const dryRuns = [
+    helperPod.dryRun,
+    buildLostClaimDryRun(context, buildFirstClaim(context)),
+    buildCliRestoreDryRun(context),
+  ]
   return [
     runbookBlock.text(
       `${t`Use a vCluster CLI of the same minor version as the chart.`} ${describeSnapshotRestore(context)}`,
@@ -87,14 +98,12 @@ export function buildSqliteFileRestoreBlocks(context: RunbookContext): readonly 
     runbookBlock.text(
       t`It first checks that the file is complete, but cannot detect a corrupt object. It then copies the file to the volume, which needs free space for three times the unpacked backup. If it stops up to here, no data has changed, and a control plane that was ready starts again.`,
     ),
-    runbookBlock.titledCommand(t`Replace all data with the backup file`, script, describeCliRestoreResult()),
+    runbookBlock.titledCommand(
+      t`Replace all data with the backup file`,
+      prependDryRun(context, script, dryRuns),
+      describeCliRestoreResult(),
+    ),
   ]
-}
-
-/** Sets `$claim` to the phase of the claim, followed by a time if it is being deleted. */
-function buildReadClaimStateCommand(context: RunbookContext, claimName: string): PrintedCommand {
-  const output = 'jsonpath={.status.phase}{.metadata.deletionTimestamp}'
-  return assignShellVariable('claim', buildGetIfExistsCommand(context, `pvc/${claimName}`, output))
 }
 
 /**
@@ -122,13 +131,10 @@ function buildRestartTrapCommands(
 }
 
 function buildRecreateClaimCommands(context: RunbookContext, claimName: string): readonly PrintedCommand[] {
-  const { dataVolume } = context
   const claimRef = `pvc/${claimName}`
   const waitForDeletion = kubectl(context, 'wait', claimRef, ['--for', 'delete'], ['--timeout', '5m'])
   const existsTest = shellCode`test -n "$found"`
-  // The size and class of a claim that the user has created are not known here.
-  const claim =
-    dataVolume?.kind === 'claims' && buildClaimFromTemplate(context, dataVolume.templateName, claimName)
+  const claim = buildFirstClaim(context)
   return [
     shellCode`case "$claim" in *Z) ${waitForDeletion} ;; esac`,
     assignShellVariable('found', buildGetIfExistsCommand(context, claimRef, 'name')),
@@ -153,10 +159,7 @@ function buildCopyFileCommands(context: RunbookContext, helperPod: TemporaryPod)
     ),
     // The old database stays, beside the file, the new database and its log.
     shellCode`needed=$(($(${buildShellCommand('gzip -dc', backupFile)} | wc -c) * 3 / 1024))`,
-    assignShellVariable(
-      'disk',
-      kubectl(context, 'exec', kindAndName, runScript(`rm -f "$0"; df -Pk ${sqliteFolder}`)),
-    ),
+    assignShellVariable('disk', helperPod.buildExecCommand(runScript(`rm -f "$0"; df -Pk ${sqliteFolder}`))),
     shellCode`free=$(echo "$disk" | awk 'NR == 2 { print $4 }')`,
     buildShellAssertion(
       shellCode`test "$free" -gt "$needed"`,
@@ -164,10 +167,7 @@ function buildCopyFileCommands(context: RunbookContext, helperPod: TemporaryPod)
       shellCode`echo "Needed: $needed KiB. Free: $free KiB." >&2`,
     ),
     buildShellAssertion(
-      kubectl(
-        context,
-        'exec',
-        kindAndName,
+      helperPod.buildExecCommand(
         ['--stdin'],
         runScript('umask 077; cat > "$0"; gzip -t "$0"'),
         redirectFromFile(backupFile),

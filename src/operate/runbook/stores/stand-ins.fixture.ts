@@ -125,6 +125,11 @@ export async function chaptersOf(values: string | JsonObject, chart = '0.36', pa
   return { view: input.view, backUp: chapter('back-up'), restore: chapter('restore'), chapter }
 }
 
-/** Removes the checks of the host cluster from a block. wrong-cluster.contract.test.ts covers them. */
+/**
+ * Removes the checks of the host cluster from a block. wrong-cluster.contract.test.ts and dry-run.test.ts
+ * cover them.
+ */
 export const withoutGuard = (text: string): string =>
-  text.replaceAll(/\{ (?:kubectl get sts,|test "\$\(kubectl config )[^]*?\}; \}(?: &&)?\n/g, '')
+  text
+    .replaceAll(/\{ (?:kubectl get sts,|test "\$\(kubectl config )[^]*?\}; \}(?: &&)?\n/g, '')
+    .replace(/^ +if .*SKIP_DRY_RUN[^]*?^ {2}fi\n/m, '')

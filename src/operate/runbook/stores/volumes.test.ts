@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { nestedValues } from '../../../core/cluster/changes/rendered-release.fixture.ts'
 import type { JsonObject } from '../../../core/text/json.ts'
-import { commandsIn, factsOf } from './stand-ins.fixture.ts'
+import { commandsIn, withoutGuard, factsOf } from './stand-ins.fixture.ts'
 import { volumeProcedures } from './volumes.ts'
 
 const withPods = (statefulSet: JsonObject) =>
@@ -26,5 +26,5 @@ test('a restored claim has the class of the data, and other claims stay', async 
     volumeProcedures.restore(await withPods({ persistence: { volumeClaimTemplates } })),
   ).join()
   expect(script).toContain('"storageClassName":"for-data"')
-  expect(script).not.toContain('logs')
+  expect(withoutGuard(script)).not.toContain('logs')
 })

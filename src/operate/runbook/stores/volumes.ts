@@ -5,6 +5,8 @@ import {
   type ShellWord,
 } from '../../../core/text/shell/command.ts'
 import {
+  assignShellVariable,
+  indentCommands,
   buildLoopOverWords,
   buildExitTrap,
   buildShellAssertion,
@@ -14,15 +16,13 @@ import {
 import type { JsonObject } from '../../../core/text/json.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import { readObjectName, type RunbookContext } from '../runbook-context.ts'
-import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
+import { buildGetIfExistsCommand, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import {
   type BackupProcedures,
   buildBackupNamePrompt,
   jsonVariableSlot,
   toJsonWordWithVariables,
   buildManualRestoreBlocks,
-  buildReadRestoreStateCommand,
-  unfinishedRestoreMessage,
   formatRestoreRetryNote,
   buildScaleWorkloadCommand,
   buildStartControlPlaneAfterRestore,
@@ -35,6 +35,9 @@ import {
   buildSetBackupNameCommand,
   buildPrintBackupNameCommand,
 } from '../../../core/text/shell/backup-files.ts'
+import { buildReadRestoreStateCommand, unfinishedRestoreMessage } from './restoring-mark.ts'
+import { type DryRun, buildDryRunRequest, dryRunOption, prependDryRun } from './dry-run/dry-run.ts'
+import { buildPrintClaimUsageCommand } from './dry-run/freed-quota.ts'
 
 // The runbook's commands to back up and restore with VolumeSnapshots. They are for a backing store on volume
 // claims that `vcluster snapshot` cannot save. Source: Kubernetes documentation, "Volume Snapshots".
@@ -117,11 +120,14 @@ function buildRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const hasClaimPerPod = dataVolume?.kind === 'claims'
   if (!hasClaimPerPod || claimNames.length === 0) return []
 
+  const claimRef = wordWithShellVariables('pvc/$claim')
+  const claimJson = buildRestoredClaimJson(context, dataVolume.templateName)
+  const dryRunLoop = buildLoopOverWords('claim', claimNames, buildClaimRequest(context, claimRef, claimJson))
   const replaceClaimsLoop = buildLoopOverWords(
     'claim',
     claimNames,
-    kubectl(context, 'delete', wordWithShellVariables('pvc/$claim'), ['--ignore-not-found']),
-    buildCreateObjectCommand(context, buildRestoredClaimJson(context, dataVolume.templateName)),
+    kubectl(context, 'delete', claimRef, ['--ignore-not-found']),
+    buildCreateObjectCommand(context, claimJson),
   )
   const restoreScript = buildFailFastSubshell(
     snapshotsReadyCheck,
@@ -134,7 +140,7 @@ function buildRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
     buildBackupNamePrompt(),
     runbookBlock.titledCommand(
       t`Replace the volumes with their snapshots`,
-      restoreScript,
+      prependDryRun(context, restoreScript, [{ commands: [dryRunLoop] }]),
       formatRestoreRetryNote(),
     ),
   ]
@@ -188,17 +194,60 @@ function buildRestoredClaimJson(context: RunbookContext, templateName: string): 
 }
 
 /** Returns a claim as the StatefulSet of the control plane would create it. */
-export function buildClaimFromTemplate(
+function buildClaimFromTemplate(
   { controlPlane }: RunbookContext,
   templateName: string,
   name: string,
   extraSpec: JsonObject = {},
 ): JsonObject {
   const template = controlPlane.claimTemplates.find((candidate) => readObjectName(candidate) === templateName)
+  const metadata = read.object(template, ['metadata'])
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
-    metadata: { name, labels: controlPlane.matchLabels },
+    metadata: {
+      ...metadata,
+      name,
+      labels: { ...read.object(metadata, ['labels']), ...controlPlane.matchLabels },
+    },
     spec: { ...read.object(template ?? {}, ['spec']), ...extraSpec },
   }
+}
+
+/** Returns null for a claim that the user has created, because its size and class are not known here. */
+export function buildFirstClaim(context: RunbookContext): JsonObject | null {
+  const { dataVolume } = context
+  const [name] = listStoreClaims(context)
+  if (dataVolume?.kind !== 'claims' || name === undefined) return null
+  return buildClaimFromTemplate(context, dataVolume.templateName, name)
+}
+
+/** Sets `$claim` to the phase of the claim, followed by a time if it is being deleted. */
+export function buildReadClaimStateCommand(context: RunbookContext, claimName: string): PrintedCommand {
+  const output = 'jsonpath={.status.phase}{.metadata.deletionTimestamp}'
+  return assignShellVariable('claim', buildGetIfExistsCommand(context, `pvc/${claimName}`, output))
+}
+
+/** Sends a claim that the restore creates only if it is missing, or being deleted. */
+export function buildLostClaimDryRun(context: RunbookContext, claim: JsonObject | null): DryRun {
+  if (!claim) return { commands: [] }
+  const name = readObjectName(claim)
+  const request = buildClaimRequest(context, `pvc/${name}`, JSON.stringify(claim))
+  return {
+    commands: [
+      buildReadClaimStateCommand(context, name),
+      shellCode`case "$claim" in '' | *Z)${indentCommands([request])}esac`,
+    ],
+  }
+}
+
+function buildClaimRequest(
+  context: RunbookContext,
+  claimRef: ShellWord,
+  claimJson: ShellWord,
+): PrintedCommand {
+  return buildDryRunRequest(
+    buildCreateObjectCommand(context, claimJson, dryRunOption),
+    buildPrintClaimUsageCommand(context, claimRef),
+  )
 }

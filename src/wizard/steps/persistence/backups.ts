@@ -3,6 +3,7 @@ import {
   isMinorAtLeast,
   type JsonObject,
   chooseBackupMethod,
+  describeRestoreNeeds,
   resolveDeploymentMode,
   findChartSetting,
   type Json,
@@ -111,6 +112,12 @@ export function getManualBackupAdvice(config: Config, view: FormView): string {
   const obstacle = canScheduleJob ? null : explainSnapshotObstacle(config, view)
   const advice = adviceByMethod[method]()
   return obstacle ? `${obstacle} ${advice}` : advice
+}
+
+export function getRestoreAdvice(config: Config, view: FormView): string {
+  if (resolveDeploymentMode(config)) return ''
+  const usesVclusterRestore = getBackupMethod(config, view) === 'snapshot'
+  return describeRestoreNeeds(view.effectiveValues, { usesVclusterRestore })
 }
 
 function getBackupMethod({ chart }: Config, { effectiveValues, topology }: FormView): BackupMethod {
