@@ -14,6 +14,19 @@ import { readValues } from './text/values/yaml.ts'
 const defaults = { flag: false, size: 1, deep: { a: 1, b: { c: 'x' } }, list: [1], gone: 'x' }
 
 test.each<readonly [name: string, before: string, target: JsonObject, after: string]>([
+  [
+    'a renamed key keeps its line',
+    'm:\n  "a.io/b": x # why\n  c: z\n',
+    { m: { 'a.io/d': 'x', c: 'z' } },
+    'm:\n  "a.io/d": x # why\n  c: z\n',
+  ],
+  ['so does one with a new value', 'm: {a: x, c: z}\n', { m: { 'b,': 'w', c: 'z' } }, 'm: {"b,": w, c: z}\n'],
+  [
+    'an added key takes no comment',
+    'm:\n  c: z\n  a: x # why\n',
+    { m: { c: 'z', b: 'w' } },
+    'm:\n  c: z\n  b: w\n',
+  ],
   ['what repeats a default stays', 'size: 1 # as it is\non: true\n', {}, 'size: 1 # as it is\n'],
   [
     'what repeats a default is not added',

@@ -1,6 +1,6 @@
 import { applyEditToValues } from './apply.ts'
 import type { Config, ConfigPatch } from './config.ts'
-import { setOwnProperty, type JsonObject, isObject, type Json } from './text/json.ts'
+import { asMap, setOwnProperty, type JsonObject, isObject, type Json } from './text/json.ts'
 import { minimiseOverrides } from './text/values/coalesce.ts'
 import { patchValuesText } from './text/values/patch/patch-text.ts'
 import { parseValuesDocumentCached } from './text/values/read-document.ts'
@@ -39,7 +39,37 @@ export function writeOverridesIntoText(
     minimiseOverrides(chartDefaults, overrides),
   )
   if (hasSameEffect) return text
-  return patchValuesText(text, reviseMap(document.values, overrides, chartDefaults))
+  const renamedText = patchValuesText(text, renameReplacedKeys(document.values, overrides, chartDefaults))
+  return patchValuesText(renamedText, reviseMap(document.values, overrides, chartDefaults))
+}
+
+/**
+ * Gives the values of the text the keys that have taken their places in a free-form map. A patch recognises
+ * a rename only by an equal value, but an edited row may have a new value too. A new key at the end of a map
+ * proves nothing, because every added key goes there.
+ */
+function renameReplacedKeys(
+  valuesInText: JsonObject,
+  overrides: JsonObject,
+  defaults: JsonObject,
+): JsonObject {
+  const listFreeKeys = (map: JsonObject) => Object.keys(map).filter((key) => !Object.hasOwn(defaults, key))
+  const [oldKeys, newKeys] = [listFreeKeys(valuesInText), listFreeKeys(overrides)]
+  const lastKeptIndex = oldKeys.findLastIndex((key, index) => key === newKeys[index])
+  const newKeysByOldKey = new Map(
+    oldKeys.slice(0, lastKeptIndex + 1).map((key, index) => [key, newKeys[index]]),
+  )
+  return Object.fromEntries(
+    Object.entries(valuesInText).map(([key, value]) => {
+      const override = getAtPath(overrides, [key])
+      if (isObject(value) && isObject(override))
+        return [key, renameReplacedKeys(value, override, asMap(getAtPath(defaults, [key])))]
+      const newKey = newKeysByOldKey.get(key) ?? key
+      const isReplaced =
+        override === undefined && typeof value !== 'object' && !Object.hasOwn(valuesInText, newKey)
+      return [isReplaced ? newKey : key, value]
+    }),
+  )
 }
 
 /**

@@ -75,7 +75,8 @@ function formatListLines(list: JsonArray, style: YamlStyle): readonly string[] {
 }
 
 /** Formats a key without its colon, with quotes if Helm needs them. */
-function formatKey(key: string): string {
+export function formatKey(key: string, preferredQuote = ''): string {
+  if (preferredQuote !== '') return formatInlineLeaf(key, preferredQuote)
   // Let the library write an entry with a dummy value, and cut that off.
   const entry = dumpYaml({ [key]: 0 })
   // The library writes long and unusual keys with `? `.

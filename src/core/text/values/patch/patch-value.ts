@@ -10,7 +10,7 @@ import {
   removeFlowChildren,
   type ValuePlace,
 } from './edit-children.ts'
-import { formatBlockValue, formatFlowValue, detectFlowStyle } from './format-value.ts'
+import { formatBlockValue, formatFlowValue, formatKey, detectFlowStyle } from './format-value.ts'
 import { hasBrokenAlias, planMergeKey } from '../syntax/merge-keys.ts'
 import { hasValueMovedBetweenSections } from './moved-values.ts'
 import type { YamlNode, YamlChild } from '../syntax/nodes.ts'
@@ -240,9 +240,6 @@ function listOrdinaryEntries(map: YamlNode): readonly YamlChild[] {
   return map.children.filter(({ isMerge }) => !isMerge)
 }
 
-/** Matches a key that needs no quotes, such as `scheduler`. */
-const simpleKeyPattern = /^[a-z][\w-]*$/i
-
 /**
  * Finds the removed keys that were really renamed to an added key, and renames them in the text. This keeps
  * the comments next to each key. Returns the new key for each renamed one.
@@ -254,22 +251,24 @@ function renameKeys(
   newValue: JsonObject,
 ): ReadonlyMap<string, string> {
   const newKeysByOldKey = new Map<string, string>()
-  // Only a plain block map is supported. With `<<`, the old key could be inherited again after its rename.
-  const isPlainBlockMap = !map.isFlow && !map.children.some(({ isMerge }) => isMerge)
-  if (!isPlainBlockMap) return newKeysByOldKey
-  let unusedNewKeys = Object.keys(newValue).filter(
-    (key) => !Object.hasOwn(oldValue, key) && simpleKeyPattern.test(key),
-  )
+  // With `<<`, the old key could be inherited again after its rename.
+  if (map.children.some(({ isMerge }) => isMerge)) return newKeysByOldKey
+  let unusedNewKeys = Object.keys(newValue).filter((key) => !Object.hasOwn(oldValue, key))
   for (const { key: oldKey, start, afterIndicatorOffset: afterColon } of map.children) {
     if (Object.hasOwn(newValue, oldKey) || newKeysByOldKey.has(oldKey)) continue
-    // A key such as `"name":` or `name :` is not renamed.
-    const isWrittenPlainly = state.document.source.slice(start, afterColon) === `${oldKey}:`
-    if (!isWrittenPlainly) continue
+    // A key such as `? name` or `name :` is not renamed.
+    const keyText = state.document.source.slice(start, afterColon)
+    const quote = ['', '"', "'"].find((mark) => keyText === `${mark}${oldKey}${mark}:`)
+    if (quote === undefined) continue
     const newKey = findNewKey(oldValue[oldKey], unusedNewKeys, newValue)
     if (newKey === undefined) continue
     unusedNewKeys = unusedNewKeys.filter((key) => key !== newKey)
     newKeysByOldKey.set(oldKey, newKey)
-    state.replacements.push({ start, end: start + oldKey.length, text: newKey })
+    const text =
+      map.isFlow && quote === ''
+        ? formatFlowValue(newKey, detectFlowStyle(state.document, map))
+        : formatKey(newKey, quote)
+    state.replacements.push({ start, end: afterColon - 1, text })
   }
   return newKeysByOldKey
 }
