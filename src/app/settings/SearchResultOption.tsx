@@ -12,8 +12,7 @@ import styles from './Results.module.css'
 import { SettingTags } from './SettingTags.tsx'
 import { addComponentName } from '../base/text/setting-title.ts'
 
-// One result of the settings search, with its title, its path and its current value. A result is one of
-// these:
+// One result of the settings search, with its title, help, path and current value. A result is one of these:
 // - a setting
 // - a part of a setting, such as the flag `--v` in the list `extraArgs`
 // - a "guide" that leads to a feature, a view or a chapter of the runbook
@@ -43,8 +42,9 @@ export function SearchResultOption({
   })
   const title = addComponentName(result.title || formatPath(path.slice(-1)), result.pathText)
   // A part of a setting, such as `extraArgs/--v`, is shown as `extraArgs --v`.
-  const subtitle = guide?.help ?? result.pathText.replace('/', ' ')
-  const proseClass = styles['words']
+  const pathText = result.pathText.replace('/', ' ')
+  // In a sentence, a word such as "CA" would match inside many others.
+  const longWords = highlightedWords.filter((word) => word.length > 3)
   const changedValueClass = styles['own']
   return (
     // The search field keeps the focus and handles the keyboard.
@@ -66,9 +66,14 @@ export function SearchResultOption({
         {result.stepTitle}{' '}
         <SettingTags needsLicence={result.needsLicence} isDeprecated={result.isDeprecated} />
       </span>
-      <span className={joinClassNames(styles['path'], guide && proseClass)} translate={guide ? 'yes' : 'no'}>
-        <HighlightedText text={subtitle} words={highlightedWords} />
+      <span className={styles['help']}>
+        <HighlightedText text={result.help} words={longWords} />
       </span>
+      {!guide && (
+        <span className={styles['path']} translate="no">
+          <HighlightedText text={pathText} words={highlightedWords} />
+        </span>
+      )}
       <span className={joinClassNames(styles['value'], isChanged && changedValueClass)} translate="no">
         {formatValueColumn(result, value)}
       </span>

@@ -88,23 +88,25 @@ function buildFormGuideId(name: string): string {
   return `set-up/${name}`
 }
 
-/** Lists guides for the questions that no other search result leads to. */
+/** Lists guides for the questions that no set-up guide leads to. */
 function listQuestionGuides(setUpGuides: readonly Guide[]): readonly Guide[] {
-  const questionsWithoutResult = questions.filter(({ id, paths }) => {
-    const [mainSettingPath = ''] = paths
-    // The search result for a setting leads to the question that sets it.
-    const isReachedBySetting = findQuestionByPath(mainSettingPath) !== undefined
-    const isReachedBySetUp = setUpGuides.some((guide) => guide.id === buildFormGuideId(id))
-    return !isReachedBySetting && !isReachedBySetUp
-  })
-  // Search results with the same title would look alike, so only the last question with a title gets a guide.
-  const lastQuestionsByTitle = new Map(questionsWithoutResult.map((question) => [question.title, question]))
-  return questionsWithoutResult
-    .filter((question) => lastQuestionsByTitle.get(question.title) === question)
+  const guides = questions
     .map(createQuestionGuide)
+    .filter(({ id }) => !setUpGuides.some((guide) => guide.id === id))
+  // Search results with the same title would look alike, so only the last question with a title gets a guide.
+  const lastGuidesByTitle = new Map(
+    guides.filter(({ settingPath }) => !settingPath).map((guide) => [guide.title, guide]),
+  )
+  return guides.filter((guide) => guide.settingPath ?? lastGuidesByTitle.get(guide.title) === guide)
 }
 
-function createQuestionGuide({ id, title, step: stepId, help = '' }: (typeof questions)[number]): Guide {
+function createQuestionGuide({
+  id,
+  title,
+  step: stepId,
+  help = '',
+  paths: [mainPath = ''],
+}: (typeof questions)[number]): Guide {
   const stepTitle = wizardStepOutlines.find((step) => step.id === stepId)?.title ?? ''
   const sectionId = findSectionToExpand(id)
   return createFormGuide({
@@ -112,6 +114,7 @@ function createQuestionGuide({ id, title, step: stepId, help = '' }: (typeof que
     title: translate(title),
     locationTitle: translate(stepTitle),
     help: translate(help),
+    ...(findQuestionByPath(mainPath)?.title === title && { settingPath: mainPath }),
     open: () => goToStepRow(stepId, id, sectionId),
   })
 }

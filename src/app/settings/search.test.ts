@@ -1,11 +1,19 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { type Catalog, loadSettingLifetimes, loadCatalog, chartMinorsNewestFirst } from '../../core/index.ts'
+import {
+  type Catalog,
+  findChartSetting,
+  loadSettingLifetimes,
+  loadCatalog,
+  chartMinorsNewestFirst,
+} from '../../core/index.ts'
 import { type LoadedLifetimes } from '../../wizard/search/search-entries.ts'
 import { searchSettings } from '../../wizard/search/search.ts'
 import { listSearchGuides } from './guides.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
 import { runbookCase } from '../../operate/runbook/runbook-case.fixture.ts'
 import { buildRunbook } from '../../operate/runbook/runbook.ts'
+import { mainQuestions } from '../../wizard/questions/main-questions.ts'
+import { allFieldSets, findFormLocations, getEntryElementId } from '../../wizard/steps/field-index.ts'
 import { listChapterGuides } from './chapter-guides.ts'
 import { buildGuideIndex, buildUserPathIndex, buildSearchIndex } from '../../wizard/search/search-index.ts'
 
@@ -214,4 +222,30 @@ test('every key of the chart finds a setting with that key first', () => {
 
 test('a guide follows the exact key', () => {
   expect(texts('proxy').filter((text) => !text.endsWith('.proxy'))[0]).toBe('set-up/proxy')
+})
+
+test('finds every control of the steps by its title', () => {
+  const index = buildSearchIndex(catalog, lifetimes, listSearchGuides)
+  const controls = allFieldSets
+    .flatMap(({ entries }) => entries)
+    .filter((entry) => !('path' in entry) || findChartSetting(catalog, entry.path.split('.')))
+    .map((entry) => ({ id: getEntryElementId(entry), title: entry.title }))
+  const isFound = ({ id, title }: { id: string; title: string }) =>
+    searchSettings([index], title)
+      .slice(0, 20)
+      .some(
+        (result) =>
+          result.title === title ||
+          [result.path, result.editedPath].some((path) =>
+            findFormLocations(path).some(({ anchor }) => anchor === id),
+          ),
+      )
+  expect(controls.length).toBeGreaterThan(300)
+  expect([...controls, ...mainQuestions].filter((control) => !isFound(control)).map(({ id }) => id)).toEqual(
+    [],
+  )
+})
+
+test.each(['Tainted', 'run on tainted nodes'])('"%s" finds the tolerations', (query) => {
+  expect(texts(query).slice(0, 3)).toContain('controlPlane.statefulSet.scheduling.tolerations')
 })

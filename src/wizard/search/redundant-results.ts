@@ -15,11 +15,12 @@ interface SearchResult extends SearchEntry {
  * 2. A result is dropped if its path has occurred before.
  * 3. A result is dropped if it adds nothing to a setting that contains it.
  *
- * A direct match is exempt from the changes 1 and 3.
+ * A direct match is exempt from the changes 1 and 3, and a result with the query as its title from 3.
  */
 export function removeRedundantResults(
   rankedResults: readonly SearchResult[],
   hits: readonly FullTextHit[],
+  lowerCaseQuery: string,
 ): readonly SearchResult[] {
   const foundPaths = new Set(rankedResults.map(({ pathText }) => pathText))
   const ownKeyHits = hits.filter(({ matchesOwnKey }) => matchesOwnKey)
@@ -28,7 +29,7 @@ export function removeRedundantResults(
   const keptResults = new Map<string, SearchResult>()
   for (const result of replaceSwitchesBySections(rankedResults)) {
     if (keptResults.has(result.pathText)) continue
-    if (!result.isDirectMatch) {
+    if (!result.isDirectMatch && result.title.toLowerCase() !== lowerCaseQuery) {
       if (isItemOfFoundList(result, foundPaths)) continue
       // The query "ingress" matches the setting `ingress` by its own key. It matches `ingress.host` only
       // through the parent, so `ingress.host` is dropped once `ingress` is kept.

@@ -38,6 +38,8 @@ export interface Guide {
   readonly help: string
   /** Words that people use for it, in English and German. */
   readonly keywords: string
+  /** A setting whose result has the same title and target. If the index has it, the guide is left out. */
+  readonly settingPath?: string
   readonly open: () => void
 }
 
@@ -209,12 +211,14 @@ export function buildCatalogSearchEntries(
     const path = parseValuesPath(pathText)
     if (path) otherVersionEntries.push(buildSettingEntry(catalog, path, lifetime))
   }
+  for (const { pathText } of otherVersionEntries) indexedPaths.add(pathText)
+  const neededGuides = guides.filter(({ settingPath = '' }) => !indexedPaths.has(settingPath))
   return [
     ...schemaEntries,
     ...freeFormEntries,
     ...otherVersionEntries,
-    ...buildLensFieldEntries(catalog, guides),
-    ...guides.map(buildGuideEntry),
+    ...buildLensFieldEntries(catalog, neededGuides),
+    ...neededGuides.map(buildGuideEntry),
   ]
 }
 

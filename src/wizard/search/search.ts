@@ -53,7 +53,7 @@ export function searchSettings(
   // Then come the goals that only a part of the query describes, and last all full-text hits.
   const partialGoalResults = rankPartialGoals(goalEntries.partialQueryEntries, hits)
   const rankedResults = [...directMatches, ...partialGoalResults, ...hitEntries].filter(isIncluded)
-  return removeRedundantResults(rankedResults, hits)
+  return removeRedundantResults(rankedResults, hits, lowerCaseQuery)
 }
 
 function markAsDirectMatch(entry: SearchEntry): FoundSetting {

@@ -64,7 +64,7 @@ export const synonymsByPath: Readonly<Record<string, string>> = {
     'anti affinity anti-affinity antiaffinity spread nodes podantiaffinity',
   'controlPlane.statefulSet.scheduling.podManagementPolicy': 'rolling update start order',
   'controlPlane.statefulSet.scheduling.priorityClassName': 'preemption',
-  'controlPlane.statefulSet.scheduling.tolerations': 'taint dedicated spot gpu',
+  'controlPlane.statefulSet.scheduling.tolerations': 'taint tainted dedicated spot gpu',
   'controlPlane.statefulSet.scheduling.topologySpreadConstraints': 'zones availability spread region',
   'controlPlane.statefulSet.security.containerSecurityContext':
     'openshift scc non root runasuser rootless apparmor selinux capabilities privileged',
