@@ -29,7 +29,7 @@ import styles from './SettingDetail.module.css'
 import { SectionChildren, SettingFormField } from './SectionChildren.tsx'
 import { SettingProperties } from './SettingProperties.tsx'
 import { SettingTags } from './SettingTags.tsx'
-import { findTreeNode, findEntrySchemaNode, isListIndexKey, isWildcardKey } from './tree.ts'
+import { findEditedPath, findTreeNode, findEntrySchemaNode, isListIndexKey, isWildcardKey } from './tree.ts'
 
 // The detail pane of "All settings". It shows the description, the form field and the subsections of one
 // setting or section. An "entry" is an item of a list, or a key of a free-form map.
@@ -42,8 +42,11 @@ interface SettingProps {
   readonly setting: ChartSetting
 }
 
-export function SettingDetail({ path }: PathProps): React.JSX.Element {
-  const setting = useWizard(({ catalog }) => lookUpSetting(catalog, path))
+export function SettingDetail({ path: selectedPath }: PathProps): React.JSX.Element {
+  const catalog = useWizard((state) => state.catalog)
+  const isInChart = lookUpSetting(catalog, selectedPath) !== null
+  const path = isInChart ? findEditedPath(buildCatalogTree(catalog), selectedPath) : selectedPath
+  const setting = lookUpSetting(catalog, path)
   const pathText = formatFullPath(path)
   return (
     <article id="setting" className={styles['detail']} aria-labelledby="setting-name">

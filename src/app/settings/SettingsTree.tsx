@@ -16,6 +16,7 @@ import { buildSettingRowLabel, listRowFindings } from './row-summary.ts'
 import type { SettingsFilterId } from './tree-filters.ts'
 import { isCollapsedSection, findTreeKeyboardAction, type TreeKeyboardAction } from './tree-keyboard.ts'
 import type { TreeRow } from './tree.ts'
+import { findRowElement, useReturnToRow } from './use-return-to-row.ts'
 import { useTreeRows } from './use-tree-rows.ts'
 
 // The tree of all chart settings in the view "All settings". It follows the tree pattern of the ARIA
@@ -29,6 +30,7 @@ interface SettingsTreeProps {
 export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): React.JSX.Element {
   const { rows, setExpanded } = useTreeRows(selectedPath, filterId)
   const treeRef = useRef<HTMLDivElement>(null)
+  const noteRowPosition = useReturnToRow(treeRef, selectedPath, setExpanded)
   const [focusedRowId, setFocusedRowId] = useState('')
   const selectedRowId = formatFullPath(selectedPath)
   const tabStopRowId = chooseTabStopRowId(rows, [focusedRowId, selectedRowId])
@@ -79,6 +81,8 @@ export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): Rea
       aria-label={settingsTreeMessages.treeLabel()}
       className={styles['tree']}
       onKeyDown={handleKeyDown}
+      onKeyDownCapture={noteRowPosition}
+      onClickCapture={noteRowPosition}
     >
       {rows.map((row) => (
         <Row
@@ -98,10 +102,6 @@ export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): Rea
 function chooseTabStopRowId(rows: readonly TreeRow[], preferredRowIds: readonly string[]): string {
   const isVisible = (rowId: string): boolean => rows.some((row) => row.id === rowId)
   return preferredRowIds.find(isVisible) ?? rows[0]?.id ?? ''
-}
-
-function findRowElement(tree: HTMLElement | null, rowId: string): HTMLElement | null | undefined {
-  return tree?.querySelector<HTMLElement>(`[data-setting="${CSS.escape(rowId)}"]`)
 }
 
 interface RowInteractionProps {

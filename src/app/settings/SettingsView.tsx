@@ -22,7 +22,7 @@ import { useSettingSelection, type SettingSelection } from './use-setting-path.t
 import { retryUntilRendered } from '../base/loading/when-rendered.ts'
 
 // The view "All settings". During a search, it shows the results. Otherwise it shows the tree of all settings
-// of the chart, and beside it the detail pane for the setting that the URL names.
+// of the chart, and beside it or in its place the detail pane for the setting that the URL names.
 
 const filterIds: readonly SettingsFilterId[] = ['all', 'changed', 'pro', 'deprecated']
 
@@ -59,7 +59,7 @@ export default function SettingsView(): React.JSX.Element {
           {isSearching ? (
             <SettingsSearchResults filterId={filterId} filterControl={filterControl} />
           ) : (
-            filterControl
+            <div className={styles['filter']}>{filterControl}</div>
           )}
           <div className={styles['panes']} hidden={isSearching}>
             <TreePane selection={selection} filterId={filterId} />
@@ -121,7 +121,8 @@ function DetailPane({ selection }: { readonly selection: SettingSelection }): Re
   if (selection.kind === 'path') return <SettingDetail path={selection.path} />
   return (
     <EmptyState icon="search" title={messages.invalidAddress()}>
-      <code>{selection.text.slice(0, maxQuotedAddressLength)}</code>
+      <code>{selection.text.slice(0, maxQuotedAddressLength)}</code>{' '}
+      <a href="#settings">{messages.title()}</a>
     </EmptyState>
   )
 }
@@ -147,8 +148,12 @@ function useTitleAndFocus(
     if (isTypingSearch) return
     const isSearchBoxFocused = document.activeElement?.id === 'search'
     const shouldFocusViewTitle = hasJustOpened.current && !isSearchBoxFocused
-    // The focus falls to the body if its element was removed with the previous setting.
-    const isFocusLost = document.activeElement === document.body
+    const treePane = document.querySelector(`.${styles['browse']}`)
+    const isTreeHidden = treePane !== null && getComputedStyle(treePane).display === 'none'
+    if (isTreeHidden) viewTitleRef.current?.scrollIntoView({ block: 'nearest' })
+    // The focus falls to the body if its element was removed with the previous setting, or is hidden now.
+    const isFocusLost =
+      document.activeElement === document.body || (isTreeHidden && treePane.contains(document.activeElement))
     hasJustOpened.current = false
 
     if (requestedTarget) focusDetailPane(requestedTarget)

@@ -138,18 +138,13 @@ test('rejects a number that no chart accepts', async () => {
   expect(values()).not.toContain('-1')
 })
 
-test('edits a map with dots in its keys as a whole and by key', async () => {
-  const { user, values } = await openAt('controlPlane.statefulSet.labels')
+test('the address of a key opens the rows of its map, so a label stays a string', async () => {
+  const { user, values } = await openAt('controlPlane.statefulSet.labels["team.example/owner"]')
+  expect(name()).toBe('labels')
   await user.click(setting().getByRole('button', { name: 'Add label' }))
   await fill(user, setting().getByRole('textbox', { name: 'label 1: key' }), 'team.example/owner')
-  await fill(user, setting().getByRole('textbox', { name: 'label 1: value' }), 'platform')
-  await waitFor(() => expect(values()).toContain('team.example/owner: platform'))
-  location.hash = `settings/${encodeURIComponent('controlPlane.statefulSet.labels["team.example/owner"]')}`
-  await waitFor(() => expect(name()).toBe('["team.example/owner"]'))
-  const input = await waitFor(control)
-  expect(input.value).toBe('platform')
-  await fill(user, input, 'storage')
-  expect(values()).toContain('team.example/owner: storage')
+  await fill(user, setting().getByRole('textbox', { name: 'label 1: value' }), '2')
+  await waitFor(() => expect(values()).toContain("team.example/owner: '2'"))
 })
 
 test('adds, edits and removes items in a list of objects', async () => {

@@ -149,6 +149,20 @@ export function findTreeNode(root: TreeNode, path: Path): TreeNode | null {
   return node
 }
 
+/**
+ * Returns the setting whose control edits a path. A key of a free-form map has no control of its own,
+ * because the schema does not say which type it needs.
+ */
+export function findEditedPath(root: TreeNode, path: Path): Path {
+  let node = root
+  for (const [depth, key] of path.entries()) {
+    const child = findChildNode(node, key)
+    if (!child) return node.acceptsValue ? path.slice(0, depth) : path
+    node = child
+  }
+  return path
+}
+
 function findChildNode({ children }: TreeNode, key: string): TreeNode | undefined {
   const listItemNode = isListIndexKey(key) ? children.get('[]') : undefined
   return children.get(key) ?? listItemNode ?? children.get('*')

@@ -22,6 +22,9 @@ export type ControlKind =
 const fileContentKeyPattern =
   /^(manifests|manifestsTemplate|values|config|overwriteConfig|overwriteManifests)$/
 
+/** Matches the paths of maps for which the schema has no type. */
+const untypedMapPattern = /^global$|Selector$|\.registry\.config$/
+
 /** Returns the usual control for a setting, regardless of its current value. */
 export function chooseControlKind(setting: ChartSetting, entry: FieldEntry): ControlKind {
   const { type } = setting
@@ -31,6 +34,7 @@ export function chooseControlKind(setting: ChartSetting, entry: FieldEntry): Con
   // Such a setting has more than two states, such as true, false and `auto`.
   if (type === 'string|boolean') return 'options'
   if (type === 'integer' || type === 'number') return entry.hasStepper ? 'stepper' : 'text'
+  if (type === 'any' && untypedMapPattern.test(setting.path.join('.'))) return 'yaml'
   if (type === 'string' || type === 'any') return chooseStringControlKind(setting, entry)
   if (type === 'array' && entry.options) return 'checkboxes'
   return findRowShape(setting) ? 'rows' : 'yaml'
