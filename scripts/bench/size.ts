@@ -96,7 +96,7 @@ const rows = [
   { what: 'first load: CSS', bytes: total([...first].filter((file) => file.endsWith('.css'))), budget: 20 },
   { what: 'fonts, after first paint', bytes: total(fonts), budget: 100 },
   { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 172 },
-  { what: 'fields of the form, after first paint', bytes: total(form), budget: 70 },
+  { what: 'fields of the form, after first paint', bytes: total(form), budget: 73 },
   { what: 'output panes that need no rules and templates', bytes: total(output), budget: 20 },
   // Includes every check of the API server and of the control plane at startup, and all gates and flags, so
   // that the form reports them while the user types.

@@ -37,6 +37,8 @@ interface RowsInputProps {
   readonly rows: readonly InputRow[]
   /** Receives the new rows. If the caller has put extra properties on a row, they are kept. */
   readonly onChange: (rows: readonly InputRow[]) => void
+  /** May read a pasted text itself. It then returns the index of the row to focus, and otherwise null. */
+  readonly onPaste: (text: string, rowIndex: number, columnIndex: number) => number | null
   /** Whether the rows show the default value of the whole map or list. */
   readonly isDefault: boolean
   readonly invalidCell: { readonly row: number; readonly column: number } | null
@@ -116,12 +118,15 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
 }
 
 /** Returns the functions that change the rows. Adding or removing one moves the focus within the fieldset. */
-function useRowActions({ columns, rows, onChange }: RowsInputProps) {
+function useRowActions({ columns, rows, onChange, onPaste }: RowsInputProps) {
   const fieldsetRef = useRef<HTMLFieldSetElement>(null)
   const changeAndFocus = (newRows: readonly InputRow[], focusedRowIndex: number): void => {
     // A new row must be rendered before it can get the focus.
     flushSync(() => onChange(newRows))
-    const rowElement = fieldsetRef.current?.querySelectorAll('li')[Math.max(0, focusedRowIndex)]
+    focusRow(focusedRowIndex)
+  }
+  function focusRow(rowIndex: number): void {
+    const rowElement = fieldsetRef.current?.querySelectorAll('li')[Math.max(0, rowIndex)]
     const container = rowElement ?? fieldsetRef.current
     container?.querySelector<HTMLElement>('input, button')?.focus()
   }
@@ -130,6 +135,11 @@ function useRowActions({ columns, rows, onChange }: RowsInputProps) {
     addRow: (rowIndex: number): void =>
       changeAndFocus(rows.toSpliced(rowIndex, 0, createRow(columns, '')), rowIndex),
     removeRow: (rowIndex: number): void => changeAndFocus(rows.toSpliced(rowIndex, 1), rowIndex - 1),
+    offerPaste: (text: string, rowIndex: number, columnIndex: number): boolean => {
+      const focusedRowIndex = flushSync(() => onPaste(text, rowIndex, columnIndex))
+      if (focusedRowIndex !== null) focusRow(focusedRowIndex)
+      return focusedRowIndex !== null
+    },
     /** Adds one row for each line, below `row` or, if that is empty, in its place. */
     pasteLines: (row: InputRow, rowIndex: number, lines: readonly string[]): void => {
       const pastedRows = lines.map((line) => createRow(columns, line))
@@ -172,7 +182,7 @@ function RowCells(props: RowCellsProps): React.JSX.Element[] {
             column.isWide && styles['wide'],
           )}
           onKeyDown={(event) => handleKeyDown(event, props)}
-          onPaste={(event) => handlePaste(event, props)}
+          onPaste={(event) => handlePaste(event, props, columnIndex)}
         />
       </Fragment>
     )
@@ -204,8 +214,14 @@ function handleKeyDown(event: React.KeyboardEvent, { row, rowIndex, actions }: R
 }
 
 /** Turns several pasted lines into rows. A single line is left to the browser. */
-function handlePaste(event: React.ClipboardEvent, { row, rowIndex, actions }: RowCellsProps): void {
-  const lines = event.clipboardData.getData('text').trim().split(lineBreakPattern)
+function handlePaste(
+  event: React.ClipboardEvent,
+  { row, rowIndex, actions }: RowCellsProps,
+  columnIndex: number,
+): void {
+  const text = event.clipboardData.getData('text')
+  if (actions.offerPaste(text, rowIndex, columnIndex)) return event.preventDefault()
+  const lines = text.trim().split(lineBreakPattern)
   if (lines.length < 2) return
   event.preventDefault()
   actions.pasteLines(row, rowIndex, lines)

@@ -10,7 +10,7 @@ import {
 } from '../../core/checks/language/index.ts'
 import type { LanguageId } from '../../i18n/index.ts'
 import { loadLanguageInWorker } from '../../i18n/languages.ts'
-import { findHelpText } from '../../wizard/help/index.ts'
+import { findYamlHelpText } from '../../wizard/help/index.ts'
 import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
 // The logic of the worker that supports the values editor, and the messages that it exchanges with the page.
@@ -95,7 +95,7 @@ export async function loadEditorData(catalog: Catalog, userLanguageId: LanguageI
     // This only activates the translations, so it has no result.
     loadLanguageInWorker(userLanguageId),
   ])
-  return { catalog, findLifetime, knownSettings, findHelpText }
+  return { catalog, findLifetime, knownSettings, findHelpText: findYamlHelpText }
 }
 
 function computeAnswer(query: EditorQuery, editorData: EditorChartData): EditorAnswer {

@@ -11,7 +11,7 @@ import {
   tierNames,
   measuredMemory,
 } from '../../core/index.ts'
-import { findHelpText } from '../../wizard/help/index.ts'
+import { findYamlHelpText } from '../../wizard/help/index.ts'
 import { findTranslatedSettingTitle } from '../../wizard/help/setting-title.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import type { SearchIndex } from '../../wizard/search/search-index.ts'
@@ -53,7 +53,7 @@ export async function describeSettingAtPath(
   if (!facts) return null
   const dottedPath = formatFullPath(path)
   const title = findTranslatedSettingTitle(path)
-  const help = findHelpText(path)
+  const help = findYamlHelpText(path)
   return [
     title ? `${title} (${dottedPath})\n\n` : `${dottedPath}\n\n`,
     help ? `${help}\n\n` : '',

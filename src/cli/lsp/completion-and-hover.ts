@@ -6,7 +6,7 @@ import {
   findHover,
   type EditorChartData,
 } from '../../core/checks/language/index.ts'
-import { findHelpText } from '../../wizard/help/index.ts'
+import { findYamlHelpText } from '../../wizard/help/index.ts'
 import { findValuesBlock } from './values-block.ts'
 import { loadChartVersion } from '../input/built-in-charts.ts'
 
@@ -83,7 +83,7 @@ async function loadEditorChartData(chartMinor: string): Promise<EditorChartData 
   const chart = await loadChartVersion(chartMinor)
   if (!chart) return null
   const [findLifetime, knownSettings] = await Promise.all([loadLifetimeLookup(), loadKnownSettingsTree()])
-  return { catalog: chart.catalog, findLifetime, knownSettings, findHelpText }
+  return { catalog: chart.catalog, findLifetime, knownSettings, findHelpText: findYamlHelpText }
 }
 
 function indentRange<Range extends Completion['range']>(range: Range, indent: number): Range {

@@ -153,6 +153,18 @@ const rowShapes: readonly RowShape[] = [
     rowNoun: () => t`resource`,
     columns: [keyColumn, { ...valueColumn, format: 'quantity', isNumeric: true }],
   },
+  {
+    type: 'array',
+    pathPattern: /\.apiGroups$/,
+    rowNoun: () => t`entry`,
+    columns: [
+      {
+        title: () => t`value`,
+        acceptsEmptyString: true,
+        getRowPlaceholder: () => t`apps, or "" for the core group`,
+      },
+    ],
+  },
   { type: 'object', itemType: 'string', rowNoun: () => t`entry`, columns: [keyColumn, valueColumn] },
   { type: 'array', itemType: 'string', rowNoun: () => t`entry`, columns: [{ title: () => t`value` }] },
   {

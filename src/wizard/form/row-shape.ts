@@ -31,6 +31,8 @@ export interface RowColumn {
   readonly example?: string
   /** Set if the column must be filled in. Spaces around its text are dropped. */
   readonly isRequired?: true
+  /** Set if `""` stands for the empty string. A blank row cannot, because it is dropped. */
+  readonly acceptsEmptyString?: true
   readonly format?: FormatName
   /** Whole numbers are written as numbers. */
   readonly isNumeric?: true

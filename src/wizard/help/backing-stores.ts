@@ -68,7 +68,7 @@ export const backingStoreFieldsHelp: HelpTable = nestHelp('controlPlane.backingS
     help: 'Flags appended to the etcd command, one per entry in the form --name=value. With a higher database quota, also increase the volume size to about 2.5 times the quota.',
   },
   'etcd.deploy.statefulSet.env': {
-    help: 'Added to the etcd container. Values must be strings, so quote numbers.',
+    help: 'Added to the etcd container.',
   },
   'etcd.deploy.statefulSet.enabled': {
     help: 'If off, only the Services are created. You must then run etcd pods with the labels and certificates that the control plane expects.',

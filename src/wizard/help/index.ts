@@ -34,6 +34,7 @@ import { controlPlaneSectionsHelp, controlPlanePodSectionsHelp } from './control
 import { backingStoreSectionsHelp, backingStoreFieldsHelp } from './backing-stores.ts'
 import { syncFromHostHelp, gatewaysFromHostHelp } from './sync-from-host.ts'
 import { gatewayApiToHostHelp, syncPodsHelp, syncToHostHelp } from './sync-to-host.ts'
+import { addYamlAdvice } from './yaml-advice.ts'
 export { type HelpTable, type SettingHelp } from '../form/step.ts'
 
 /**
@@ -98,4 +99,10 @@ export function findHelpEntry(path: Path): SettingHelp | undefined {
 export function findHelpText(path: Path): string | undefined {
   const entry = findHelpEntry(path)
   return entry && translate(entry.help)
+}
+
+/** Returns the help for people who edit a values file. */
+export function findYamlHelpText(path: Path): string | undefined {
+  const help = findHelpText(path)
+  return help && addYamlAdvice(help, path)
 }

@@ -29,7 +29,7 @@ export const podHelp: HelpTable = nestHelp('controlPlane', {
     help: 'When a node pulls the image. Empty means the Kubernetes default: Always for the tag latest, otherwise IfNotPresent.',
   },
   'statefulSet.env': {
-    help: 'Added to the control-plane container. Values must be strings, so quote numbers.',
+    help: 'Added to the control-plane container.',
   },
   'statefulSet.workingDir': {
     help: 'Working directory of the container. Empty means the one of the image.',

@@ -84,18 +84,38 @@ function isOverride(row: EditableRow): boolean {
 
 function convertRowsToList(shape: RowShape, rows: Rows): Json {
   const items = rows.map((row) => convertRowToItem(shape, row))
-  return shape.sortItems ? shape.sortItems(items) : items
+  if (!shape.sortItems) return items
+  // A wrong order that came from the file or a paste is left to its finding.
+  const givenItems = rows.flatMap(({ given }) => (given ? [given.value] : []))
+  return isSameJson(shape.sortItems(givenItems), givenItems) ? shape.sortItems(items) : items
 }
 
 function convertRowToItem(shape: RowShape, row: EditableRow): Json {
   if (row.given && isRowUntouched(row)) return row.given.value
   const isListOfObjects = Boolean(shape.columns[0]?.property)
   if (!isListOfObjects) return convertCellToValue(shape, row, /* columnIndex */ 0)
+  const newItem = buildItemFromCells(shape, row)
+  if (!row.given) return newItem
 
+  // The cells do not show everything, such as `protocol: UDP`. So the item gets only what the edit changes.
+  const givenItem = asMap(row.given.value)
+  const oldItem = buildItemFromCells(shape, { ...row, cells: row.given.cells })
+  const editedKeys = new Set(
+    shape.columns.filter((_, index) => !isCellUntouched(row, index)).map(({ property }) => property),
+  )
+  const keptEntries = Object.entries(givenItem).filter(
+    ([key, value]) => key in newItem || !(editedKeys.has(key) || isSameJson(value, oldItem[key])),
+  )
+  const changedEntries = Object.entries(newItem).filter(([key, value]) => !isSameJson(value, oldItem[key]))
+  return Object.fromEntries([...keptEntries, ...changedEntries])
+}
+
+function buildItemFromCells(shape: RowShape, row: EditableRow): JsonObject {
   const givenItem = asMap(row.given?.value)
+  const givenProperties = shape.itemConverter?.read(givenItem) ?? givenItem
   const properties: Record<string, Json> = {}
   for (const [columnIndex, { property = '' }] of shape.columns.entries()) {
-    const value = convertCellToValue(shape, row, columnIndex, givenItem[property])
+    const value = convertCellToValue(shape, row, columnIndex, givenProperties[property])
     if (value !== '') properties[property] = value
   }
   // Some properties are edited in another form. For example, the boolean `readOnly` of a volume mount is
@@ -117,6 +137,8 @@ const safeIntegerPattern = /^\d{1,15}$/
 function convertCellToValue(shape: RowShape, row: EditableRow, columnIndex: number, givenValue?: Json): Json {
   if (givenValue !== undefined && isCellUntouched(row, columnIndex)) return givenValue
   const text = normaliseCellText(shape, row, columnIndex)
-  const isNumber = shape.columns[columnIndex]?.isNumeric && safeIntegerPattern.test(text)
+  const column = shape.columns[columnIndex]
+  if (column?.acceptsEmptyString && ['""', "''"].includes(text.trim())) return ''
+  const isNumber = column?.isNumeric && safeIntegerPattern.test(text)
   return isNumber ? Number(text) : text
 }

@@ -16,6 +16,8 @@ const shapes = {
   map: shape('byName', 'object', 'string'),
   list: shape('args', 'array', 'string'),
   tolerations: shape('tolerations', 'array'),
+  ports: shape('service.spec.ports', 'array'),
+  groups: shape('apiGroups', 'array', 'string'),
   env: shape('env', 'array'),
   mounts: shape('addVolumeMounts', 'array'),
 }
@@ -58,6 +60,7 @@ test.each<[keyof typeof shapes, string[][], Json | undefined]>([
     'Row 2: The key a appears twice.',
   ],
   ['list', [['--v=3'], [''], [' b']], ['--v=3', ' b']],
+  ['groups', [['""'], [''], ['apps']], ['', 'apps']],
   ['env', [['OPTS=a=b', '']], [{ name: 'OPTS', value: 'a=b' }]],
   ['tolerations', [['a=b:NoSchedule', '', '']], [{ key: 'a', value: 'b', effect: 'NoSchedule' }]],
   ['tolerations', [['a', 'b:NoExecute', '']], [{ key: 'a', value: 'b', effect: 'NoExecute' }]],
@@ -173,4 +176,14 @@ test('a mount has a row, unless it has more than a row can show', () => {
   expect(read('mounts', [{ cells: ['tls', '', '', ''] }])).toBe('The mount path is missing.')
   for (const more of [{ mountPropagation: 'None' }, { subPathExpr: '$(POD)' }, { readOnly: 'true' }])
     expect(canShowAsRows(shapes.mounts, [{ ...mount, ...more }], [])).toBe(false)
+})
+
+test.each([
+  ['tolerations', { operator: 'Equal', value: 'b', key: 'a' }, 'c', { value: 'c' }],
+  ['tolerations', { key: 'a', operator: 'Equal', value: 'b' }, '', { operator: 'Exists', value: undefined }],
+  ['ports', { name: 'a', protocol: 'UDP', port: 1 }, '2', { port: 2 }],
+  ['mounts', { readOnly: false, name: 'a', mountPath: '/a' }, '/b', { mountPath: '/b' }],
+] as const)('an edited row of %s keeps the other keys of %j, in their order', (name, item, text, change) => {
+  const written = read(name, edit(rowsOf(name, [item]), 0, 1, text))
+  expect(JSON.stringify(written)).toBe(JSON.stringify([{ ...item, ...change }]))
 })

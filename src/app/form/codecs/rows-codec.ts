@@ -48,7 +48,11 @@ function createSectionCodec(
  * Returns the rows for a setting. Helm merges a map with its default, so the rows of a map show both. A list
  * replaces its default.
  */
-function convertValueToRows(shape: RowShape, value: Json | undefined, chartDefault: Json | undefined): Rows {
+export function convertValueToRows(
+  shape: RowShape,
+  value: Json | undefined,
+  chartDefault: Json | undefined,
+): Rows {
   if (isMapShape(shape)) return convertMapToRows(asMap(value), asMap(chartDefault))
   return asList(value ?? chartDefault).map((item) => convertItemToRow(shape, item))
 }
@@ -84,6 +88,9 @@ function convertItemToRow({ columns, itemConverter }: RowShape, item: Json): Edi
   // converted to text.
   const properties = itemConverter?.read(asMap(item)) ?? asMap(item)
   // In a list of scalars, the only column has no `property`, and shows the whole item.
-  const cellValues = columns.map(({ property }) => (property ? properties[property] : item))
+  const cellValues = columns.map(({ property, acceptsEmptyString }) => {
+    if (acceptsEmptyString && item === '') return '""'
+    return property ? properties[property] : item
+  })
   return createRowForValue(item, cellValues)
 }

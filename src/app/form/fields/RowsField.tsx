@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { isSameJson } from '../../../core/index.ts'
+import { asMap, getAtPath, isSameJson, mergeValuesInOrder } from '../../../core/index.ts'
 import { RowsInput } from '../../../ui/RowsInput.tsx'
 import type { RowColumn, RowShape } from '../../../wizard/form/row-shape.ts'
 import { findRowShape } from '../../../wizard/form/find-row-shape.ts'
@@ -9,6 +9,11 @@ import { type EditableRow, findInvalidCell, splitCellsAtSeparators } from '../co
 import { createRowsCodec } from '../codecs/rows-codec.ts'
 import { useSettingInput } from './use-setting.ts'
 import { SettingFrame } from './SettingFrame.tsx'
+import { retryUntilRendered } from '../../base/loading/when-rendered.ts'
+import { dispatch } from '../../base/state/dispatch.ts'
+import { getWizardState } from '../../base/state/store.ts'
+import { pasteYaml } from '../codecs/pasted-rows.ts'
+import { buildSetAction } from './use-setting-form-field.ts'
 
 // Edits a map or a short list as rows of inputs, such as key and value. A `RowShape` describes the columns.
 
@@ -33,6 +38,19 @@ export function RowsField({ setting, entry, ids }: ControlProps): React.JSX.Elem
     if (!haveSameCells(splitRows, rows)) onChange(splitRows)
     if (hasLeftAllRows) onBlur()
   }
+  const handlePaste = (text: string, rowIndex: number, columnIndex: number): number | null => {
+    const result = pasteYaml(text, { shape, setting, hasLens: Boolean(lens), rows, rowIndex, columnIndex })
+    if (!result) return null
+    // If the pasted value is too complex for rows, a YAML box takes their place.
+    retryUntilRendered(() => focusYamlBox(ids.control))
+    if ('rows' in result) {
+      onChange(result.rows)
+      return result.lastPastedIndex
+    }
+    const oldSection = asMap(getAtPath(getWizardState().config.overrides, setting.path))
+    dispatch(buildSetAction({ setting, entry }, mergeValuesInOrder([oldSection, result.section])))
+    return rowIndex
+  }
   return (
     <SettingFrame
       id={ids.control}
@@ -52,11 +70,18 @@ export function RowsField({ setting, entry, ids }: ControlProps): React.JSX.Elem
         labelledBy={ids.title}
         describedBy={ids.describedBy({ hasError: error !== null })}
         onChange={onChange}
+        onPaste={handlePaste}
         onFocus={onFocus}
         onBlur={handleCellBlur}
       />
     </SettingFrame>
   )
+}
+
+function focusYamlBox(id: string): boolean {
+  const box = document.getElementById(id)
+  if (document.activeElement === document.body) box?.focus()
+  return box !== null
 }
 
 /** Compares only the texts in the cells, and ignores the original value that each row remembers. */

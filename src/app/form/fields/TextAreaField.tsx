@@ -8,12 +8,22 @@ import type { ControlProps } from './controls.tsx'
 import { formatDefaultValue } from '../entry-texts.ts'
 import { controlMessages } from '../messages.ts'
 import { createTextCodec } from '../codecs/text-codec.ts'
-import { useSettingInput } from './use-setting.ts'
+import { type SettingInput, useSettingInput } from './use-setting.ts'
 import { SettingFrame } from './SettingFrame.tsx'
+import styles from './ValueField.module.css'
 
 // The form controls that edit a chart setting in a text area.
 
+export interface TextAreaInput extends Omit<SettingInput<string>, 'onChange' | 'onBlur'> {
+  /** `inputType` is that of the browser's event, such as `insertFromPaste`. */
+  readonly onChange: (text: string, inputType?: string) => void
+  readonly onBlur: (event: React.FocusEvent) => void
+  /** Shown below the text. It is empty while there is nothing to say, so that a change is announced. */
+  readonly note?: string
+}
+
 interface TextAreaFieldProps extends ControlProps {
+  readonly input: TextAreaInput
   /** Converts between the value of the setting and the text, which may be plain text or YAML. */
   readonly codec: ControlCodec<string>
 }
@@ -22,8 +32,8 @@ interface TextAreaFieldProps extends ControlProps {
  * A text area at full width. While it is empty, it shows the default, and offers to start from that or from
  * an example.
  */
-export function TextAreaField({ setting, entry, ids, codec }: TextAreaFieldProps): React.JSX.Element {
-  const { content: text, error, onChange, onFocus, onBlur, onReset } = useSettingInput(setting, codec, entry)
+export function TextAreaField({ setting, entry, ids, codec, input }: TextAreaFieldProps): React.JSX.Element {
+  const { content: text, error, onChange, onFocus, onBlur, onReset, note } = input
   const hasError = error !== null
   // `formatDefaultValue` returns the same message for every kind of empty default.
   const isDefaultEmpty = formatDefaultValue(setting.default) === controlMessages.emptyDefault()
@@ -48,11 +58,12 @@ export function TextAreaField({ setting, entry, ids, codec }: TextAreaFieldProps
         placeholder={placeholder}
         errorLine={hasError ? findErrorLine(codec, text) : null}
         aria-describedby={ids.describedBy({ hasError })}
-        onChange={(event) => onChange(event.target.value)}
+        onChange={({ target, nativeEvent }) => onChange(target.value, (nativeEvent as InputEvent).inputType)}
         onKeyDown={keepIndentation}
         onFocus={onFocus}
         onBlur={onBlur}
       />
+      {note !== undefined && <output className={styles['note']}>{note}</output>}
       {text === '' && starterText && (
         <Button variant="link" onClick={() => onChange(starterText)} aria-describedby={ids.title}>
           {defaultText ? controlMessages.startFromDefault() : controlMessages.insertExample()}
@@ -68,7 +79,8 @@ const noTextFormat = undefined
 /** Edits a string of several lines, and stores it exactly as it is typed. */
 export function MultilineField({ setting, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => createTextCodec({ ...setting, type: 'string' }, noTextFormat), [setting])
-  return <TextAreaField setting={setting} entry={entry} ids={ids} codec={codec} />
+  const input = useSettingInput(setting, codec, entry)
+  return <TextAreaField setting={setting} entry={entry} ids={ids} codec={codec} input={input} />
 }
 
 /**

@@ -17,7 +17,7 @@ import { buildSetAction, type EditedSetting, useSettingFormField } from './use-s
 // so that the control shows the value from the config again.
 
 /** What a control needs to show and edit a setting. */
-interface SettingInput<Content> {
+export interface SettingInput<Content> {
   readonly content: Content
   readonly error: string | null
   readonly suggestedFix: SuggestedFix | undefined

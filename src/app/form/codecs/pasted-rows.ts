@@ -1,0 +1,148 @@
+import {
+  alignFirstLine,
+  asList,
+  asMap,
+  type ChartSetting,
+  isObject,
+  type Json,
+  type JsonObject,
+} from '../../../core/index.ts'
+import type { RowShape } from '../../../wizard/form/row-shape.ts'
+import { formatInputText } from './codecs.ts'
+import { isMapShape } from './parse-rows.ts'
+import { type EditableRow, isRowLeftBlank, splitCellsAtSeparators } from './row-cells.ts'
+import { convertValueToRows } from './rows-codec.ts'
+import { canShowAsRows } from './rows-fit.ts'
+import { createYamlCodec } from './yaml-codec.ts'
+
+// Reads YAML that is pasted into rows. A pasted row remembers its value like a row of the file, so it keeps
+// its types, and keys that have no column.
+
+type Rows = readonly EditableRow[]
+
+interface PasteTarget {
+  readonly shape: RowShape
+  readonly setting: Pick<ChartSetting, 'path' | 'default'>
+  /** A lens has no YAML box to fall back on, and relies on its columns to validate each text. */
+  readonly hasLens: boolean
+  readonly rows: Rows
+  readonly rowIndex: number
+  readonly columnIndex: number
+}
+
+/** All rows after the paste, or a section that has more than rows can hold. */
+type PasteResult =
+  | { readonly rows: Rows; readonly lastPastedIndex: number }
+  | { readonly section: JsonObject }
+
+const yamlParser = createYamlCodec({ type: 'any' }).contentParser
+
+/** Returns null unless the text is a list or map that fits the setting. */
+export function pasteYaml(text: string, target: PasteTarget): PasteResult | null {
+  if (isMeantAsText(text, target)) return null
+  const { shape, setting } = target
+  const value = removeParentKeys(parseSelection(text), setting.path)
+  if (!shape.sectionConverter || !isSection(value)) return pasteCollection(value, target)
+  if (!canShowAsRows(shape, value, undefined)) return { section: value }
+  return pasteCollection(shape.sectionConverter.read(value), target)
+}
+
+function isMeantAsText(text: string, { shape, rows, rowIndex, columnIndex }: PasteTarget): boolean {
+  const isValueOfPair = isMapShape(shape) ? columnIndex > 0 : shape.columns[columnIndex]?.separator === '='
+  // For example, `[::1]` after `--bind-address=`.
+  const continuesCell = Boolean(rows[rowIndex]?.cells[columnIndex]) && /^\[[^"'\s]*\]$/.test(text)
+  return isValueOfPair || continuesCell
+}
+
+/** A selection often begins after the indentation of its first line, and a web page may drop all of it. */
+function parseSelection(text: string): Json | undefined {
+  const lines = text.replaceAll(/^[ \u00a0]+/gm, (indent) => ' '.repeat(indent.length)).split(/\r\n?|\n/)
+  const firstLine = lines.find((line) => /^\s*[^\s#]/.test(line)) ?? ''
+  const alignedLines = alignFirstLine(lines) ?? lines
+  // Without its alignment, `- a` above an indented `- b` would be the valid item `a - b`.
+  const readings = /^\s*- /.test(firstLine)
+    ? [alignedLines, lines, ...indentFlatItems(lines)]
+    : [lines, alignedLines]
+  return readings.map((reading) => yamlParser.safeParse(reading.join('\n')).data).find(Boolean)
+}
+
+/** Gives no reading if a key opens a block, because its end would be a guess. */
+function indentFlatItems(lines: readonly string[]): readonly (readonly string[])[] {
+  if (!lines.every((line) => line === '' || /^(?:- )?\w+: \S/.test(line))) return []
+  return [lines.map((line) => (line.startsWith('- ') ? line : `  ${line}`))]
+}
+
+/** People copy a value together with its key, or with its whole path. */
+function removeParentKeys(value: Json | undefined, path: ChartSetting['path']): Json | undefined {
+  const [key = '', ...otherKeys] = Object.keys(asMap(value))
+  const child = asMap(value)[key]
+  const isParent = otherKeys.length === 0 && path.includes(key) && isCollection(child)
+  return isParent ? removeParentKeys(child, path) : value
+}
+
+const isCollection = (value: Json | undefined): boolean => typeof value === 'object' && value !== null
+
+const isSection = (value: Json | undefined): value is JsonObject =>
+  isObject(value) && Object.values(value).some(isCollection) && !('byName' in value)
+
+function pasteCollection(value: Json | undefined, target: PasteTarget): PasteResult | null {
+  const children = Object.values(asMap(value))
+  // The source may have another name for the setting, such as `args` for `extraArgs`.
+  if (children.length === 1 && isCollection(children[0])) return pasteCollection(children[0], target)
+  if (isMapShape(target.shape)) return pasteMap(asMap(value), target)
+  return pasteList(isObject(value) ? [value] : asList(value), target)
+}
+
+function pasteList(items: readonly Json[], target: PasteTarget): PasteResult | null {
+  const { shape } = target
+  const properties = [
+    ...shape.columns.flatMap(({ property }) => property ?? []),
+    ...(shape.derivedProperties?.properties ?? []),
+  ]
+  const fitsList = (item: Json): boolean =>
+    isObject(item) ? properties.some((property) => property in item) : typeof item !== 'object'
+  if (items.length === 0 || !items.every(fitsList)) return null
+  const textColumnIndex = shape.columns.findIndex(({ options }) => !options)
+  const pastedRows = items.flatMap((item) => {
+    if (isObject(item) || properties.length === 0) return convertValueToRows(shape, [item], undefined)
+    // A short form, such as `- TZ=UTC`, counts as typed.
+    const cells = shape.columns.map((_, index) => (index === textColumnIndex ? formatInputText(item) : ''))
+    return splitCellsAtSeparators(shape, { cells })
+  })
+  return insertRows(pastedRows, target)
+}
+
+/** A key that has a row keeps its place, and a null removes its default. */
+function pasteMap(map: JsonObject, target: PasteTarget): PasteResult | null {
+  const { shape, setting, hasLens, rows } = target
+  const entries = Object.entries(map)
+  // `note=see: here` is the short form of a pair.
+  const fitsMap = ([key, value]: [string, Json]): boolean =>
+    value === null ? Object.hasOwn(asMap(setting.default), key) : !key.includes('=') && !isCollection(value)
+  if (entries.length === 0 || !entries.every(fitsMap)) return null
+  const pastedRows = convertValueToRows(shape, map, undefined).map((row) =>
+    hasLens ? { cells: row.cells } : row,
+  )
+  const pastedRowsByKey = new Map(pastedRows.map((row) => [row.cells[0], row]))
+  const oldKeys = new Set(rows.map(({ cells: [key] }) => key))
+  const result = insertRows(
+    pastedRows.filter(({ cells: [key] }) => key === '' || !oldKeys.has(key)),
+    {
+      ...target,
+      rows: rows.map((row) => (isRowLeftBlank(row) ? row : { ...row, ...pastedRowsByKey.get(row.cells[0]) })),
+    },
+  )
+  const keptRows = result.rows.filter(({ cells: [key = ''] }) => map[key] !== null)
+  return { rows: keptRows, lastPastedIndex: Math.min(result.lastPastedIndex, keptRows.length - 1) }
+}
+
+/** Inserts below the focused row or, if that is blank, in its place. */
+function insertRows(pastedRows: Rows, { rows, rowIndex }: PasteTarget) {
+  const rowsAbove = rows.filter(
+    (row, index) => index < rowIndex || (index === rowIndex && !isRowLeftBlank(row)),
+  )
+  return {
+    rows: [...rowsAbove, ...pastedRows, ...rows.slice(rowIndex + 1)],
+    lastPastedIndex: rowsAbove.length + pastedRows.length - 1,
+  }
+}
