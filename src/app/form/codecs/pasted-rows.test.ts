@@ -58,6 +58,7 @@ test.each([
   ['sync.toHost.customResources', 'a.io: {patches: []}', { section: { 'a.io': { patches: [] } } }],
   [flags, '--v=3\n--header=a: b', null],
   [flags, '--header=a: b', null],
+  [flags, '--header=a: [b]', null],
   [annotations, 'note=see: here', null],
   [annotations, '{{ .Release.Name }}', null],
 ])('%s: %j gives %j', (path, text, expected) => {

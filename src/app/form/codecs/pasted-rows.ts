@@ -86,9 +86,10 @@ const isSection = (value: Json | undefined): value is JsonObject =>
   isObject(value) && Object.values(value).some(isCollection) && !('byName' in value)
 
 function pasteCollection(value: Json | undefined, target: PasteTarget): PasteResult | null {
-  const children = Object.values(asMap(value))
+  const [[key, child] = ['', null], ...otherEntries] = Object.entries(asMap(value))
   // The source may have another name for the setting, such as `args` for `extraArgs`.
-  if (children.length === 1 && isCollection(children[0])) return pasteCollection(children[0], target)
+  if (otherEntries.length === 0 && /^\w+$/.test(key) && isCollection(child))
+    return pasteCollection(child, target)
   if (isMapShape(target.shape)) return pasteMap(asMap(value), target)
   return pasteList(isObject(value) ? [value] : asList(value), target)
 }
