@@ -2,6 +2,7 @@ import { Fragment, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { Button, joinClassNames, IconButton } from './Button.tsx'
 import { SelectInput, TextInput } from './Field.tsx'
+import { createRow, insertRows } from './input-rows.ts'
 import { messages } from './messages.ts'
 import styles from './RowsInput.module.css'
 
@@ -140,13 +141,10 @@ function useRowActions({ columns, rows, onChange, onPaste }: RowsInputProps) {
       if (focusedRowIndex !== null) focusRow(focusedRowIndex)
       return focusedRowIndex !== null
     },
-    /** Adds one row for each line, below `row` or, if that is empty, in its place. */
-    pasteLines: (row: InputRow, rowIndex: number, lines: readonly string[]): void => {
+    pasteLines: (rowIndex: number, lines: readonly string[]): void => {
       const pastedRows = lines.map((line) => createRow(columns, line))
-      const rowsAbove = rows.slice(0, isRowEmpty(row) ? rowIndex : rowIndex + 1)
-      const rowsBelow = rows.slice(rowIndex + 1)
-      const lastPastedIndex = rowsAbove.length + pastedRows.length - 1
-      changeAndFocus([...rowsAbove, ...pastedRows, ...rowsBelow], lastPastedIndex)
+      const result = insertRows(pastedRows, { rows, rowIndex }, isRowEmpty)
+      changeAndFocus(result.rows, result.lastPastedIndex)
     },
   }
   return { fieldsetRef, actions }
@@ -216,7 +214,7 @@ function handleKeyDown(event: React.KeyboardEvent, { row, rowIndex, actions }: R
 /** Turns several pasted lines into rows. A single line is left to the browser. */
 function handlePaste(
   event: React.ClipboardEvent,
-  { row, rowIndex, actions }: RowCellsProps,
+  { rowIndex, actions }: RowCellsProps,
   columnIndex: number,
 ): void {
   const text = event.clipboardData.getData('text')
@@ -224,13 +222,7 @@ function handlePaste(
   const lines = text.trim().split(lineBreakPattern)
   if (lines.length < 2) return
   event.preventDefault()
-  actions.pasteLines(row, rowIndex, lines)
-}
-
-/** Creates a row that is empty except for `text` in its first text input. */
-function createRow(columns: readonly InputColumn[], text: string): InputRow {
-  const firstTextIndex = columns.findIndex(({ options }) => !options)
-  return { cells: columns.map((_, index) => (index === firstTextIndex ? text : '')) }
+  actions.pasteLines(rowIndex, lines)
 }
 
 function isRowEmpty({ cells }: InputRow): boolean {

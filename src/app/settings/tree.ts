@@ -154,13 +154,10 @@ export function findTreeNode(root: TreeNode, path: Path): TreeNode | null {
  * because the schema does not say which type it needs.
  */
 export function findEditedPath(root: TreeNode, path: Path): Path {
-  let node = root
-  for (const [depth, key] of path.entries()) {
-    const child = findChildNode(node, key)
-    if (!child) return node.acceptsValue ? path.slice(0, depth) : path
-    node = child
-  }
-  return path
+  const freeKeyIndex = path.findIndex((_, index) => !findTreeNode(root, path.slice(0, index + 1)))
+  if (freeKeyIndex === -1) return path
+  const parentPath = path.slice(0, freeKeyIndex)
+  return findTreeNode(root, parentPath)?.acceptsValue ? parentPath : path
 }
 
 function findChildNode({ children }: TreeNode, key: string): TreeNode | undefined {

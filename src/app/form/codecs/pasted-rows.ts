@@ -7,6 +7,7 @@ import {
   type Json,
   type JsonObject,
 } from '../../../core/index.ts'
+import { createRow, insertRows } from '../../../ui/input-rows.ts'
 import type { RowShape } from '../../../wizard/form/row-shape.ts'
 import { formatInputText } from './codecs.ts'
 import { isMapShape } from './parse-rows.ts'
@@ -63,7 +64,11 @@ function parseSelection(text: string): Json | undefined {
   const readings = /^\s*- /.test(firstLine)
     ? [alignedLines, lines, ...indentFlatItems(lines)]
     : [lines, alignedLines]
-  return readings.map((reading) => yamlParser.safeParse(reading.join('\n')).data).find(Boolean)
+  for (const reading of new Set(readings)) {
+    const { data } = yamlParser.safeParse(reading.join('\n'))
+    if (data) return data
+  }
+  return undefined
 }
 
 /** Gives no reading if a key opens a block, because its end would be a guess. */
@@ -103,14 +108,12 @@ function pasteList(items: readonly Json[], target: PasteTarget): PasteResult | n
   const fitsList = (item: Json): boolean =>
     isObject(item) ? properties.some((property) => property in item) : typeof item !== 'object'
   if (items.length === 0 || !items.every(fitsList)) return null
-  const textColumnIndex = shape.columns.findIndex(({ options }) => !options)
   const pastedRows = items.flatMap((item) => {
     if (isObject(item) || properties.length === 0) return convertValueToRows(shape, [item], undefined)
     // A short form, such as `- TZ=UTC`, counts as typed.
-    const cells = shape.columns.map((_, index) => (index === textColumnIndex ? formatInputText(item) : ''))
-    return splitCellsAtSeparators(shape, { cells })
+    return splitCellsAtSeparators(shape, createRow(shape.columns, formatInputText(item)))
   })
-  return insertRows(pastedRows, target)
+  return insertRows(pastedRows, target, isRowLeftBlank)
 }
 
 /** A key that has a row keeps its place, and a null removes its default. */
@@ -126,24 +129,11 @@ function pasteMap(map: JsonObject, target: PasteTarget): PasteResult | null {
   )
   const pastedRowsByKey = new Map(pastedRows.map((row) => [row.cells[0], row]))
   const oldKeys = new Set(rows.map(({ cells: [key] }) => key))
-  const result = insertRows(
-    pastedRows.filter(({ cells: [key] }) => key === '' || !oldKeys.has(key)),
-    {
-      ...target,
-      rows: rows.map((row) => (isRowLeftBlank(row) ? row : { ...row, ...pastedRowsByKey.get(row.cells[0]) })),
-    },
+  const addedRows = pastedRows.filter(({ cells: [key] }) => key === '' || !oldKeys.has(key))
+  const updatedRows = rows.map((row) =>
+    isRowLeftBlank(row) ? row : { ...row, ...pastedRowsByKey.get(row.cells[0]) },
   )
+  const result = insertRows(addedRows, { ...target, rows: updatedRows }, isRowLeftBlank)
   const keptRows = result.rows.filter(({ cells: [key = ''] }) => map[key] !== null)
   return { rows: keptRows, lastPastedIndex: Math.min(result.lastPastedIndex, keptRows.length - 1) }
-}
-
-/** Inserts below the focused row or, if that is blank, in its place. */
-function insertRows(pastedRows: Rows, { rows, rowIndex }: PasteTarget) {
-  const rowsAbove = rows.filter(
-    (row, index) => index < rowIndex || (index === rowIndex && !isRowLeftBlank(row)),
-  )
-  return {
-    rows: [...rowsAbove, ...pastedRows, ...rows.slice(rowIndex + 1)],
-    lastPastedIndex: rowsAbove.length + pastedRows.length - 1,
-  }
 }

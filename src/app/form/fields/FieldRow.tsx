@@ -20,7 +20,7 @@ import { t } from '../../../i18n/index.ts'
 // Renders the control for a setting, such as a switch or a text field, depending on its type in the chart's
 // schema. A value that is too complex for that control gets a text area instead.
 
-/** This control is loaded on demand, so that the first step of the form can load without the YAML parser. */
+/** This control is loaded on demand, because most visits open no YAML box. */
 const YamlField = lazy(() => import('./YamlField.tsx'))
 
 const controlsByKind: Readonly<
