@@ -43,6 +43,13 @@ describe('one values file', () => {
     expect(json.out).toContain('"New pods": "late, may hang"')
   })
 
+  test('with deployed etcd, a dead node may restart a second pod, and drains lose a few requests', async () => {
+    const { out } = await whatif(['-f', 'x', '--nodes', '3'], threeOfEach)
+    expect(out).toMatch(/^Node .*:\n +API +.*a surviving control-plane pod may restart$/m)
+    expect(out).toMatch(/^All nodes are upgraded in turn:\n +API +works, but a few requests may fail$/m)
+    expect(out).toMatch(/drain.*:\n +API +works, but a few requests may fail$/m)
+  })
+
   test('a failed node: what works, and how to take the node out of service', async () => {
     const { out } = await whatif(['--nodes', '3', '--node-off', '1'])
     expect(out).toMatch(/^ {2}API +Unavailable/m)

@@ -79,8 +79,7 @@ function explainDeadNode(): readonly RunbookBlock[] {
 
 /**
  * Explains how to restart the leading pod of the control plane if it hangs on a dead member of deployed etcd.
- * The leader's etcd client has no keepalive, so it waits until TCP gives up. Measured with 0.36.1, in 2 of 5
- * runs.
+ * The leader's etcd client waits until TCP gives up. Measured with 0.36.1, in 2 of 5 runs.
  */
 function explainHangingLeader(context: RunbookContext): readonly RunbookBlock[] {
   const { deployedEtcd, controlPlane } = context

@@ -4,11 +4,12 @@ import { type Failure, listFailedNodes, noFailure } from './losses.ts'
 import type { InstallationModel } from './installation.ts'
 import {
   buildOutageDurationTexts,
-  describeOutageLength,
+  type EffectTexts,
   formatLongestDuration,
   formatSecondsRange,
 } from './outage-duration.ts'
-import type { Pod } from './placement.ts'
+import type { Pod, SimulatedComponent } from './placement.ts'
+import { buildRunningPodTexts } from './running-pod-texts.ts'
 import { markStoppedEffects } from './stopped-effects.ts'
 
 // Puts the outcome of a simulated failure, such as a lost node, into words. It describes four effects:
@@ -19,18 +20,6 @@ import { markStoppedEffects } from './stopped-effects.ts'
 // - `until` says what ends the outage. For example, `host` means that the host cluster's API server comes
 //   back.
 // - `seconds` is the shortest and longest duration. It is set only if the outage ends by itself.
-
-/** One effect, worded for each place in which it is shown. */
-interface EffectTexts {
-  /** A sentence, such as `About one call in three fails for 40 to 75 seconds`. */
-  readonly text: string
-  /** A short form that makes sense by itself, such as `some requests fail for up to 75 s`. */
-  readonly tableCellText: string
-  /**
-   * The published value in the JSON of `whatif`, which programs may compare, such as `some fail, up to 75 s`.
-   */
-  readonly jsonValue: string
-}
 
 /** How a failure affects one thing that users care about. */
 export interface FailureEffectDescription extends EffectTexts {
@@ -104,7 +93,7 @@ function listFailedPodNames({ back: recoveryByFailedPodName }: FailureOutcome): 
 
 /**
  * Checks whether the control plane survives, but may hang on its connection to an etcd member on an
- * unreachable node. The etcd client has no keepalive that would notice this.
+ * unreachable node. By default, the keepalive of that connection starts only after two hours.
  *
  * Measured with vCluster 0.36.1: 50 to 70% of writes failed, and in one run all writes failed for 46 s. In 2
  * of 5 runs, the leading control-plane pod stopped syncing, in one run for 16 minutes.
@@ -133,6 +122,14 @@ function countPodsOfWorkload(podNames: readonly string[], workloadName: string):
   return podNames.filter(isWorkloadPod).length
 }
 
+function countFailedPods(
+  { installation, failedPodNames }: SimulatedFailure,
+  component: SimulatedComponent,
+): number {
+  const workload = installation.workloads.find((candidate) => candidate.component === component)
+  return workload ? countPodsOfWorkload(failedPodNames, workload.name) : 0
+}
+
 function describeApi(simulation: SimulatedFailure): FailureEffectDescription {
   const tone = tonesByState[simulation.api.state]
   return { subject: 'api', title: t`API`, tone, ...buildApiTexts(simulation) }
@@ -140,8 +137,7 @@ function describeApi(simulation: SimulatedFailure): FailureEffectDescription {
 
 function buildApiTexts(simulation: SimulatedFailure): EffectTexts {
   const { api } = simulation
-  if (api.state === 'works')
-    return { text: t`Available`, tableCellText: t`works as usual`, jsonValue: 'works' }
+  if (api.state === 'works') return buildWorkingApiTexts(simulation)
   if (api.state === 'lost')
     return { text: t`Starts empty`, tableCellText: t`all data is lost`, jsonValue: 'starts empty' }
   const duration = buildOutageDurationTexts(api, simulation.failedNodeCount)
@@ -152,10 +148,32 @@ function buildApiTexts(simulation: SimulatedFailure): EffectTexts {
       jsonValue: `down ${duration.inJson}`,
     }
   }
-  return {
+  const texts = {
     text: describePartialApiOutage(simulation, duration.inSentence),
     tableCellText: t`some requests fail ${duration.inTable}`,
     jsonValue: `some fail, ${duration.inJson}`,
+  }
+  return simulation.canHangOnEtcd ? addRestartWarning(texts) : texts
+}
+
+/** Measured with deployed etcd: a drain lost 2 of 438 requests, and replacing all pods about 1%. */
+function buildWorkingApiTexts(simulation: SimulatedFailure): EffectTexts {
+  const movedPodCount = countFailedPods(simulation, 'controlPlane') + countFailedPods(simulation, 'etcd')
+  if (!simulation.areNodesDrained || movedPodCount === 0)
+    return { text: t`Available`, tableCellText: t`works as usual`, jsonValue: 'works' }
+  return {
+    text: t`Available, but a few requests may fail`,
+    tableCellText: t`works, but a few requests may fail`,
+    jsonValue: 'works',
+  }
+}
+
+/** A controller manager that renews its lease through the failed member exits, and takes its pod along. */
+function addRestartWarning(texts: EffectTexts): EffectTexts {
+  return {
+    ...texts,
+    text: t`${texts.text}. A control-plane pod on another node may restart too`,
+    tableCellText: t`${texts.tableCellText}; a surviving control-plane pod may restart`,
   }
 }
 
@@ -302,78 +320,4 @@ function buildDnsTexts(dns: FailureEffect, failedNodeCount: number): EffectTexts
 function describeRunningPods(simulation: SimulatedFailure): FailureEffectDescription {
   const tone = simulation.tenantPods.state === 'lost' ? 'error' : 'ok'
   return { subject: 'workloads', title: t`Running pods`, tone, ...buildRunningPodTexts(simulation) }
-}
-
-function buildRunningPodTexts(simulation: SimulatedFailure): EffectTexts {
-  const { tenantPods, failedNodeCount, areNodesDrained } = simulation
-  if (tenantPods.state === 'lost') {
-    return {
-      text: t`Are deleted, possibly with their volumes`,
-      tableCellText: t`all pods are deleted`,
-      jsonValue: 'deleted',
-    }
-  }
-  if (areNodesDrained) return buildDrainedPodTexts(tenantPods, failedNodeCount)
-  if (tenantPods.state === 'works')
-    return { text: t`Keep running`, tableCellText: t`pods keep running`, jsonValue: 'keep running' }
-  return buildFailedNodePodTexts(simulation)
-}
-
-function buildDrainedPodTexts(tenantPods: FailureEffect, failedNodeCount: number): EffectTexts {
-  if (tenantPods.state === 'works') {
-    return {
-      text: t`Restart on other nodes`,
-      tableCellText: t`pods move to other nodes`,
-      jsonValue: 'restart',
-    }
-  }
-  const duration = buildOutageDurationTexts(tenantPods, failedNodeCount)
-  return {
-    text: t`Those on a drained node wait ${duration.inSentence}`,
-    tableCellText: t`evicted pods are down ${duration.inTable}`,
-    jsonValue: 'restart',
-  }
-}
-
-/**
- * Describes the tenant pods on failed nodes. They may all wait, all restart elsewhere, or restart unless they
- * are stateful.
- */
-function buildFailedNodePodTexts({
-  tenantPods,
-  statefulTenantPods,
-  failedNodeCount,
-}: SimulatedFailure): EffectTexts {
-  // Here, an outage that ends by itself means that the pods restart on another node.
-  const restartSecondsRange = tenantPods.seconds
-  if (!restartSecondsRange) return buildWaitingPodTexts(tenantPods, failedNodeCount)
-
-  const delay = formatSecondsRange(restartSecondsRange)
-  const longestDelay = formatLongestDuration(restartSecondsRange)
-  const text =
-    failedNodeCount > 1
-      ? t`Keep running. Those on the failed nodes restart after ${delay}`
-      : t`Keep running. Those on the failed node restart after ${delay}`
-  const doStatefulPodsRestart = statefulTenantPods.seconds !== undefined
-  if (doStatefulPodsRestart) {
-    return {
-      text,
-      tableCellText: t`pods on a failed node move after ${longestDelay}`,
-      jsonValue: `restart after ${longestDelay}`,
-    }
-  }
-  return {
-    text: t`${text}; StatefulSets and pods with a volume wait ${describeOutageLength(statefulTenantPods, failedNodeCount)}`,
-    tableCellText: t`pods on a failed node move after ${longestDelay}, unless they are stateful`,
-    jsonValue: `some restart after ${longestDelay}`,
-  }
-}
-
-function buildWaitingPodTexts(tenantPods: FailureEffect, failedNodeCount: number): EffectTexts {
-  const duration = describeOutageLength(tenantPods, failedNodeCount)
-  const text =
-    failedNodeCount > 1
-      ? t`Keep running. Those on the failed nodes wait ${duration}`
-      : t`Keep running. Those on the failed node wait ${duration}`
-  return { text, tableCellText: t`pods on a failed node are down ${duration}`, jsonValue: 'some wait' }
 }

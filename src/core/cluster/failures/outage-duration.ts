@@ -16,6 +16,18 @@ export interface OutageDurationTexts {
   readonly inJson: string
 }
 
+/** One effect, worded for each place in which it is shown. */
+export interface EffectTexts {
+  /** A sentence, such as `About one call in three fails for 40 to 75 seconds`. */
+  readonly text: string
+  /** A short form that makes sense by itself, such as `some requests fail for up to 75 s`. */
+  readonly tableCellText: string
+  /**
+   * The published value in the JSON of `whatif`, which programs may compare, such as `some fail, up to 75 s`.
+   */
+  readonly jsonValue: string
+}
+
 const secondsPerMinute = 60
 const minSecondsShownAsMinutes = 90
 
