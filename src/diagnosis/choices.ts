@@ -6,7 +6,7 @@ import type { DiagnosisInput } from './input.ts'
 import type { SubjectOfLine } from './evidence/subject.ts'
 import { kubectlDescribeReleaseTemplate } from './commands/selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
-import { wrapInVclusterConnect, buildSyncerLogCommand } from './symptoms/commands.ts'
+import { wrapInVclusterConnect, buildSyncerLogCommand, buildLogTemplate } from './symptoms/commands.ts'
 import { hasHostClusterTerms, adaptTemplateToDeploymentMode } from './without-host.ts'
 
 // Users who have no error text can choose what they observe from a list, such as "Pod stays Pending". Each
@@ -74,15 +74,13 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
       {
         id: 'restarts',
         title: 'Pod keeps restarting',
-        commandTemplate:
-          'kubectl logs --selector=app=vcluster,release=$VC --all-containers --previous --tail=50 --namespace=$NS',
+        commandTemplate: buildLogTemplate('--selector=app=vcluster,release=$VC', { isPrevious: true }),
         keywords: ['restart', 'crash*', 'startet dauernd neu', 'startet immer', 'abgestürzt'],
       },
       {
         id: 'not-ready',
         title: 'Pod never becomes ready',
-        commandTemplate:
-          'kubectl logs --selector=app=vcluster,release=$VC --all-containers --tail=50 --namespace=$NS',
+        commandTemplate: buildLogTemplate('--selector=app=vcluster,release=$VC'),
         keywords: ['never ready', 'not ready', 'wird nicht bereit'],
       },
       {
@@ -105,13 +103,13 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
       {
         id: 'read-only',
         title: 'Nothing can be created or changed',
-        commandTemplate: 'kubectl logs --selector=release=$VC --tail=20 --namespace=$NS',
+        commandTemplate: buildLogTemplate('--selector=release=$VC', { lineCount: 20 }),
         keywords: ['nothing can be', 'cannot create', 'read-only', 'nichts mehr anlegen'],
       },
       {
         id: 'slow',
         title: 'Everything is slow',
-        commandTemplate: buildSyncerLogCommand('--tail=500'),
+        commandTemplate: buildSyncerLogCommand({ lineCount: 500 }),
         keywords: ['slow*', 'langsam', 'latency', 'takes long'],
       },
       {
@@ -148,14 +146,14 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
       {
         id: 'deployments',
         title: 'Deployments never become ready',
-        commandTemplate: buildSyncerLogCommand('--tail=200'),
+        commandTemplate: buildSyncerLogCommand({ lineCount: 200 }),
         keywords: ['deployment', 'never become ready', 'but running'],
       },
       {
         id: 'dns',
         title: 'DNS names do not resolve',
         commandTemplate: wrapInVclusterConnect(
-          'kubectl logs --selector=k8s-app=vcluster-kube-dns --tail=50 --namespace=kube-system',
+          buildLogTemplate('--selector=k8s-app=vcluster-kube-dns', { namespace: 'kube-system' }),
         ),
         keywords: [
           'dns',

@@ -74,6 +74,8 @@ export interface HealthyDiagnosis {
   readonly proofSentences: readonly string[]
   /** Lines that look like a fault, but are not. */
   readonly harmlessSymptoms: readonly SeenSymptom[]
+  /** What the text does not show, and the command that does. */
+  readonly notChecked?: { readonly text: string; readonly command: string }
 }
 
 /** Neither a cause nor health is proven. The text has a known message, an unknown one, or none at all. */

@@ -54,6 +54,21 @@ test.each([
   expect(ask(text).kind).toBe('unknown')
 })
 
+const nodes = (...names: readonly string[]): string =>
+  table('NAME STATUS ROLES AGE VERSION', ...names.map((name) => `${name} Ready <none> 9d v1.34.3`))
+const podOnNode = table('NAME READY STATUS RESTARTS AGE IP NODE', 'blue-0 1/1 Running 0 9d 10.0.0.1 n1')
+
+test.each([
+  { shown: 'only pods', text: pods('blue-0'), command: 'kubectl get nodes' },
+  { shown: 'another node', text: `${podOnNode}\n\n${nodes('n2')}`, command: 'kubectl get nodes' },
+  { shown: 'all nodes', text: `${pods('blue-0')}\n\n${nodes('n1', 'n2')}`, command: undefined },
+  { shown: 'the node of the pod', text: `${podOnNode}\n\n${nodes('n1')}`, command: undefined },
+])('ready pods leave their nodes unchecked, unless the text has them: $shown', ({ text, command }) => {
+  const diagnosis = ask(text)
+  expect(diagnosis.kind).toBe('healthy')
+  expect('notChecked' in diagnosis ? diagnosis.notChecked.command : undefined).toBe(command)
+})
+
 test('a pod proves nothing while nobody says whose it is', () => {
   expect(ask(pods('blue-0'), {}).kind).toBe('unknown')
 })

@@ -12,6 +12,9 @@ import type { OutputWithClusters } from './causes/problems.ts'
 import { describeTextWithoutFailure } from './unknown-failure.ts'
 import { replicaCountPaths } from './adapt-setting.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
+import { containsCommandOutput } from './commands/known-output.ts'
+import { fillCommandTemplate } from './commands/command-context.ts'
+import { resolvePlaceholderValues } from './commands/command-placeholders.ts'
 
 // Diagnoses pasted output that shows no failure. It decides whether the output proves that the virtual
 // cluster is healthy, or proves nothing.
@@ -21,6 +24,8 @@ import type { SymptomMatch } from './causes/match-collector.ts'
 
 /** A harmless message is described without the object that it is about. */
 const unknownObject: SubjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
+
+const nodesCommand = 'kubectl get nodes'
 
 /**
  * Returns "healthy" if a control plane is ready and nothing else is down. Otherwise, the result is
@@ -45,9 +50,37 @@ export function diagnoseWithoutFailure(
     hasStartInLog: hasSuccessfulStartInLog(symptomMatches, outputWithClusters),
   })
   if (proofSentences !== null && isEverythingUp(objects, parsedInput.input.values)) {
-    return { kind: 'healthy', proofSentences, harmlessSymptoms }
+    return {
+      kind: 'healthy',
+      proofSentences,
+      harmlessSymptoms,
+      ...describeUncheckedNodes(objects, outputWithClusters),
+    }
   }
   return explainMissingProof(parsedInput, stateSentences, harmlessSymptoms)
+}
+
+/** Pods on a dead node stay `1/1 Running` in `kubectl get pods`, until they are evicted. */
+function describeUncheckedNodes(
+  objects: readonly ObjectWithCluster[],
+  outputWithClusters: OutputWithClusters,
+): Pick<HealthyDiagnosis, 'notChecked'> {
+  if (outputWithClusters.deploymentMode) return {}
+  const { evidence } = outputWithClusters
+  const kubeContext = objects.find(({ role }) => role === 'control-plane')?.object.kubeContext
+  const nodes = evidence.objects.filter((object) => object.kind === 'node' && object.isReady !== undefined)
+  const nodeNames = new Set(nodes.map(({ name }) => name))
+  const podNodeNames = objects.filter(isRunningPod).map(({ object }) => object.node)
+  const hasNodeList = containsCommandOutput(nodesCommand, evidence)
+  const isNodeShown = (name: string | undefined) => (name === undefined ? hasNodeList : nodeNames.has(name))
+  if (nodes.length > 0 && podNodeNames.every(isNodeShown)) return {}
+  const names = resolvePlaceholderValues({ subject: unknownObject, cluster: null, namespace: undefined })
+  return {
+    notChecked: {
+      text: t`The nodes were not checked. Pods on a dead node still look ready for minutes.`,
+      command: fillCommandTemplate(nodesCommand, names, kubeContext).text,
+    },
+  }
 }
 
 /**

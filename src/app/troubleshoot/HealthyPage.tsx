@@ -4,13 +4,14 @@ import styles from './Troubleshoot.module.css'
 import { messages } from './messages.ts'
 import { ResultTitle, BackButton, CollapsedSymptomList } from './result-components.tsx'
 import { Symptoms } from './Symptoms.tsx'
+import { OutputForm } from './RequestOutputPage.tsx'
 
 /**
  * The Troubleshoot page for pasted output that shows a healthy cluster. It lists the evidence, and offers
  * symptoms in case the user sees something else.
  */
 export function HealthyPage({ diagnosis }: { readonly diagnosis: HealthyDiagnosis }): React.JSX.Element {
-  const { proofSentences, harmlessSymptoms } = diagnosis
+  const { proofSentences, harmlessSymptoms, notChecked } = diagnosis
   return (
     <>
       <ResultTitle>
@@ -19,6 +20,7 @@ export function HealthyPage({ diagnosis }: { readonly diagnosis: HealthyDiagnosi
         </span>
         {messages.healthy()}
       </ResultTitle>
+      {notChecked && <p className={styles['lead']}>{notChecked.text}</p>}
       <div className={styles['quote']}>
         <ul className={styles['because']}>
           {proofSentences.map((text) => (
@@ -27,6 +29,7 @@ export function HealthyPage({ diagnosis }: { readonly diagnosis: HealthyDiagnosi
         </ul>
         <BackButton />
       </div>
+      {notChecked && <OutputForm command={notChecked.command} />}
       <CollapsedSymptomList title={messages.harmlessLinesHeading()} symptoms={harmlessSymptoms} />
       <Symptoms title={messages.healthyPageSymptomsHeading()} />
     </>

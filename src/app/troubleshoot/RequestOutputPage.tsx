@@ -141,7 +141,7 @@ function buildRequestForMessage(message: MessageWithCauses, causeIndex: number):
 /**
  * Shows the command to run, and the field for its output. Without a command, it asks for the error message.
  */
-function OutputForm({ command }: Pick<OutputRequest, 'command'>): React.JSX.Element {
+export function OutputForm({ command }: Pick<OutputRequest, 'command'>): React.JSX.Element {
   const typedOutput = useDiagnosisState((state) => state.typedOutput)
   const commandElementId = useId()
   const hasCommand = command !== null

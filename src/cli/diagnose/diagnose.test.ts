@@ -61,7 +61,14 @@ test('says why a cluster is healthy', async () => {
   const healthy = 'vcluster-blue   blue-0   1/1   Running   0   12d'
   expect(await diagnose([], healthy)).toMatchObject({
     code: 0,
-    out: 'Healthy, because:\n  Control plane of blue: 1 of 1 ready (blue-0)\n',
+    out: `Healthy, because:
+  Control plane of blue: 1 of 1 ready (blue-0)
+
+The nodes were not checked. Pods on a dead node still look ready for minutes.
+
+Run this, and diagnose its output together with this text:
+  kubectl get nodes
+`,
   })
   const { out } = await diagnose(['-o', 'json'], healthy)
   expect(JSON.parse(out)).toMatchObject({ kind: 'nothing', answer: 'healthy', symptoms: expect.any(Array) })

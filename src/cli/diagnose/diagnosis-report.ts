@@ -53,18 +53,12 @@ export function toPublicDiagnosis(report: DiagnosisReport): Api.Diagnosis {
 }
 
 function convertHealthy(
-  { proofSentences, harmlessSymptoms }: HealthyDiagnosis,
+  { proofSentences, harmlessSymptoms, notChecked }: HealthyDiagnosis,
   report: DiagnosisReport,
 ): Api.Diagnosis {
-  if (harmlessSymptoms.length > 0) {
-    return { kind: 'harmless', answer: 'healthy', because: proofSentences, seen: harmlessSymptoms }
-  }
-  return {
-    kind: 'nothing',
-    answer: 'healthy',
-    because: proofSentences,
-    ...buildSymptomsField(report),
-  }
+  const verdict = { answer: 'healthy', because: proofSentences, ...(notChecked && { notChecked }) } as const
+  if (harmlessSymptoms.length > 0) return { kind: 'harmless', ...verdict, seen: harmlessSymptoms }
+  return { kind: 'nothing', ...verdict, ...buildSymptomsField(report) }
 }
 
 /** The fields of the recognised message move to the top level. All other details are copied as they are. */

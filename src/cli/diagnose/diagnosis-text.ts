@@ -25,7 +25,9 @@ export function formatDiagnosis(report: DiagnosisReport): string {
 function formatHealthy(diagnosis: HealthyDiagnosis, report: DiagnosisReport): string {
   const proofs = formatList(diagnosis.proofSentences)
   const harmlessLines = formatSymptoms(diagnosis.harmlessSymptoms, report)
-  return `Healthy, because:\n${proofs}${formatParagraph('These lines are harmless:', harmlessLines)}`
+  const { notChecked } = diagnosis
+  const gap = notChecked ? `\n${notChecked.text}\n${formatNextCommand(notChecked.command)}` : ''
+  return `Healthy, because:\n${proofs}${gap}${formatParagraph('These lines are harmless:', harmlessLines)}`
 }
 
 /** Explains the main symptom, and says how to confirm and repair its likeliest cause. */
@@ -67,7 +69,7 @@ function formatInconclusive(diagnosis: InconclusiveDiagnosis, report: DiagnosisR
     reason === null ? '' : `${reason}\n`,
     setting ? formatParagraph('Setting:', formatSetting({ setting, ruleId: null }, report)) : '',
     formatClusterState(diagnosis.state),
-    formatNextCommand(diagnosis),
+    formatNextCommand(diagnosis.next),
     formatSymptomChoices(diagnosis),
     likeliestCause ? formatWarnings(likeliestCause) : '',
     formatOtherSymptoms(diagnosis, report),
@@ -86,7 +88,7 @@ function formatUnknownError({ message }: InconclusiveDiagnosis, report: Diagnosi
   return `\n  ${report.inputFileName}:${message.line}: ${toPrintableLine(message.text)}\n${programLine}`
 }
 
-function formatNextCommand({ next: command }: InconclusiveDiagnosis): string {
+function formatNextCommand(command: string): string {
   return formatParagraph('Run this, and diagnose its output together with this text:', indentLines(command))
 }
 

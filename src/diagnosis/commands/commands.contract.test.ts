@@ -10,6 +10,7 @@ import {
   type DiagnosedInstallation,
 } from './command-context.ts'
 import { resolvePlaceholderValues } from './command-placeholders.ts'
+import { followUpTemplates } from './follow-up-commands.ts'
 import { changingCommand } from '../recorded-cases.setup.ts'
 
 const causes = symptoms.flatMap(({ causes: own = [] }) => own)
@@ -62,6 +63,14 @@ test('no command guesses a pod or the kind of the control plane', () => {
     .map((text) => buildCommandForInstallation(text, commandContext).text)
   expect(commands.filter((text) => /[ /]team-a-0\b|statefulset\/team-a(?!-)/.test(text))).toEqual([])
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])
+})
+
+test('no container without a log hides the log of the others', () => {
+  const logCommands = [...checks, ...repairs, ...Object.values(followUpTemplates)].filter((text) =>
+    text.includes('kubectl logs'),
+  )
+  expect(logCommands.length).toBeGreaterThan(30)
+  expect(logCommands.filter((text) => !/ --tail=\S+ --ignore-errors /.test(text))).toEqual([])
 })
 
 test('a check changes nothing', () => {

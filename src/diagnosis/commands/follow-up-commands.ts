@@ -2,6 +2,7 @@ import type { ParsedOutput } from '../evidence/evidence.ts'
 import { identifyLogSource } from '../evidence/log-sources.ts'
 import { kubectlDescribeReleaseTemplate } from './selectors.ts'
 import type { LogSource } from '../symptoms/symptom.ts'
+import { buildLogTemplate } from '../symptoms/commands.ts'
 
 // Lists the commands whose output would show more about an error message, by its topic and by its log source
 // (the program that wrote it). The commands are templates: `$VC` is the release name, `$NS` its namespace,
@@ -23,11 +24,11 @@ export const followUpTemplates = {
   volumeClaims: 'kubectl describe pvc --namespace=$NS',
   faultyNode: 'kubectl describe node $NODE',
   allNodes: 'kubectl describe nodes',
-  podLog: 'kubectl logs $POD --all-containers --tail=50 --namespace=$NS',
-  previousPodLog: 'kubectl logs $POD --all-containers --previous --tail=50 --namespace=$NS',
-  controlPlaneLog: 'kubectl logs $VC-0 --container=syncer --tail=200 --namespace=$NS',
-  platformLog: 'kubectl logs deployment/loft --tail=200 --namespace=vcluster-platform',
-  dnsLog: 'kubectl logs --selector=k8s-app=vcluster-kube-dns --tail=50 --namespace=$NS',
+  podLog: buildLogTemplate('$POD'),
+  previousPodLog: buildLogTemplate('$POD', { isPrevious: true }),
+  controlPlaneLog: buildLogTemplate('$VC-0', { container: 'syncer', lineCount: 200 }),
+  platformLog: buildLogTemplate('deployment/loft', { lineCount: 200, namespace: 'vcluster-platform' }),
+  dnsLog: buildLogTemplate('--selector=k8s-app=vcluster-kube-dns'),
   kubeletLog: 'journalctl --unit=kubelet --lines=100 --no-pager',
 } as const
 
@@ -120,7 +121,7 @@ const templatesByLogSource: Readonly<Partial<Record<LogSource, string>>> = {
   kubeadm: followUpTemplates.kubeletLog,
   node: followUpTemplates.kubeletLog,
   coredns: followUpTemplates.dnsLog,
-  etcd: 'kubectl logs $ETCD-0 --tail=200 --namespace=$NS',
+  etcd: buildLogTemplate('$ETCD-0', { lineCount: 200 }),
   'control-plane': followUpTemplates.controlPlaneLog,
   syncer: followUpTemplates.controlPlaneLog,
 }

@@ -29,7 +29,7 @@ test.each([
   ['ComparisonError: the frobnicator failed', 'kubectl describe applications.argoproj.io --all-namespaces'],
   [
     '2026-12-22 05:00:00\tFATAL\tx/y.go:1\tthe frobnicator exploded\t{"component": "vcluster"}',
-    'kubectl logs --selector=app=vcluster,release=shop --container=syncer --tail=200 --namespace=team',
+    'kubectl logs --selector=app=vcluster,release=shop --container=syncer --tail=200 --ignore-errors --namespace=team',
   ],
 ])('the next command fits the message: %s', (text, command) => {
   expect(nextFor(text, { release })).toBe(command)

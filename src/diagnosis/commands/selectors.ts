@@ -125,11 +125,7 @@ function rewriteExecCommand(template: string, { rest }: PodCommand, component: F
 }
 
 function formatSelectorCommand({ verb, rest }: PodCommand, selector: string): string {
-  if (verb === 'logs') {
-    // With a selector, kubectl shows only ten lines unless told otherwise.
-    const tailOption = rest.includes('--tail') ? '' : ' --tail=-1'
-    return `kubectl logs ${selector}${tailOption}${rest}`
-  }
+  if (verb === 'logs') return `kubectl logs ${selector}${rest}`
   // With a selector, kubectl returns a list of pods.
   const restForList = rest.replace('jsonpath={.', 'jsonpath={.items[*].')
   return `kubectl ${verb} pods ${selector}${restForList}`

@@ -5,7 +5,7 @@ import {
   listNestedBlocks,
   parseNestedFields,
 } from './description-fields.ts'
-import { parseEventLine } from './events.ts'
+import { parseEventLine, recoverySeconds } from './events.ts'
 import { isGoodCondition, type PastedObject } from './seen-object.ts'
 
 // Finds the lines in the output of `kubectl describe` that cannot report a current fault, such as specs,
@@ -13,9 +13,6 @@ import { isGoodCondition, type PastedObject } from './seen-object.ts'
 
 /** What the events say about restarts. It is `unknown` if the events were not pasted. */
 type RestartEvidence = 'recent-restart' | 'no-recent-restart' | 'unknown'
-
-/** After this time without a restart, a ready container's last crash no longer counts as a current fault. */
-const recoverySeconds = 600
 
 /** If there are no events to tell, this many restarts suggest that the container is still restarting. */
 const minRestartsOfCrashLoop = 3

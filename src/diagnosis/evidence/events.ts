@@ -22,6 +22,12 @@ export interface PastedEvent extends EventDetails {
   readonly object: Pick<PastedObject, 'kind' | 'name' | 'namespace' | 'kubeContext'>
 }
 
+/** Matches the event with which the kubelet stops a container. Its type is Normal. */
+export const probeKillPattern = /failed (?:liveness|startup) probe, will be restarted/
+
+/** After this time without a restart, a ready container's last crash no longer counts as a current fault. */
+export const recoverySeconds = 600
+
 const secondsPerUnit: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400, y: 31_536_000 }
 const millisecondsPerSecond = 1000
 

@@ -67,7 +67,7 @@ const promptlessCommandPattern = new RegExp(
 
 /** Matches the options after which we expect no value. */
 const valuelessOptionPattern =
-  /^(?:-[Aiwtd]+|-it|--(?:all-namespaces|previous|install|create-namespace|reuse-values|reset-values|wait|atomic|debug|watch|follow|show-labels|cluster|all-containers|force|no-headers|rm|dry-run|tail|include-crds|i))$/
+  /^(?:-[Aiwtd]+|-it|--(?:all-namespaces|previous|install|create-namespace|reuse-values|reset-values|wait|atomic|debug|watch|follow|show-labels|cluster|all-containers|ignore-errors|force|no-headers|rm|dry-run|tail|include-crds|i))$/
 
 /**
  * Parses a line as a command, or returns null if it is not one. It reads word by word, because a pattern over

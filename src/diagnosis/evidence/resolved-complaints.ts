@@ -1,4 +1,4 @@
-import type { PastedEvent } from './events.ts'
+import { type PastedEvent, probeKillPattern, recoverySeconds } from './events.ts'
 import { buildEventIndex, isResolvedByLaterEvent } from './resolving-events.ts'
 import type { PastedObject } from './seen-object.ts'
 
@@ -23,7 +23,10 @@ export function findOutdatedEvents(
 ): readonly PastedEvent[] {
   const eventIndex = buildEventIndex(events)
   return events
-    .filter(({ isWarning, reason }) => isWarning || complaintReasonPattern.test(reason))
+    .filter(
+      ({ isWarning, reason, message }) =>
+        isWarning || complaintReasonPattern.test(reason) || probeKillPattern.test(message),
+    )
     .filter(
       (complaint) => isResolvedByLaterEvent(complaint, eventIndex) || isResolvedByState(complaint, state),
     )
@@ -59,12 +62,14 @@ function isResolvedByObjectHealth(complaint: PastedEvent, object: PastedObject):
   return replicas ? replicas.ready >= replicas.desired : isReady === true
 }
 
-function isResolvedByPodHealth({ reason }: PastedEvent, pod: PastedObject): boolean {
+function isResolvedByPodHealth({ reason, ageSeconds }: PastedEvent, pod: PastedObject): boolean {
   const { isReady, node, status = 'Pending', cellsByColumn } = pod
   if (reason === 'FailedScheduling') {
     const isWaiting = status === 'Pending' || status === 'SchedulingGated'
     return node !== undefined || !isWaiting
   }
+  // A container that a probe keeps killing is ready in between.
+  if (reason === 'Killing' && ageSeconds < recoverySeconds) return false
   // When a node stops responding, `kubectl get pods` still counts the containers on it as ready.
   const isReadinessFromTable = 'READY' in cellsByColumn
   if (reason === 'NodeNotReady' && isReadinessFromTable) return false

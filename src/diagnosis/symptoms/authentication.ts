@@ -50,7 +50,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The certificates of the control plane have expired',
-        checkCommand: buildSyncerLogCommand('--tail=20'),
+        checkCommand: buildSyncerLogCommand({ lineCount: 20 }),
         outputIfConfirmed: 'The log names expired certificates as well.',
         warningText:
           'Never delete the Secret $VC-certs: it also holds the certificate authority, without which every kubeconfig and every pod loses access.',

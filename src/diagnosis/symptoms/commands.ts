@@ -1,3 +1,5 @@
+import { listLogOptions, type LogSelection } from '../../core/text/shell/log-options.ts'
+
 // Shell commands that the diagnosis suggests for several symptoms.
 
 /**
@@ -8,9 +10,18 @@ export const hostlessLogCommandMarker = 'log'
 /** Stands for the command that applies the values file, which is filled in later. */
 export const applyValuesCommandMarker = 'apply'
 
+/** `target` is a pod, a workload or a selector. */
+export function buildLogTemplate(
+  target: string,
+  { namespace = '$NS', ...selection }: LogSelection & { readonly namespace?: string } = {},
+): string {
+  const options = listLogOptions({ lineCount: 50, ...selection }).map((option) => option.join('='))
+  return `kubectl logs ${target} ${options.join(' ')} --namespace=${namespace}`
+}
+
 /** Returns the command that shows the log of the control plane, whose main container is called `syncer`. */
-export const buildSyncerLogCommand = (options: string): string =>
-  `kubectl logs --selector=app=vcluster,release=$VC --container=syncer ${options} --namespace=$NS`
+export const buildSyncerLogCommand = (selection: LogSelection = {}): string =>
+  buildLogTemplate('--selector=app=vcluster,release=$VC', { container: 'syncer', ...selection })
 
 /** Makes a command run against the API server of the virtual cluster. */
 export const wrapInVclusterConnect = (command: string): string =>

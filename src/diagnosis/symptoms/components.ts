@@ -1,6 +1,6 @@
 import { wrapInVclusterConnect, buildSyncerLogCommand } from './commands.ts'
 import { settingIsSet } from './shared-conditions.ts'
-import type { Cause, Symptom } from './symptom.ts'
+import type { Cause, RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when a Kubernetes component, such as the API server, fails inside the
 // control plane.
@@ -12,6 +12,20 @@ import type { Cause, Symptom } from './symptom.ts'
 const commandFailedPatterns = [
   /"command failed" err="(?!context deadline)/,
   /command failed.*"err": "(?!context deadline)/,
+]
+
+/**
+ * Matches a lease inside the virtual cluster, as logged before and from Kubernetes 1.35. The syncer's lease
+ * on the host cluster is `vcluster-NAME-controller`.
+ */
+const innerLeasePattern = /[Ff]ailed to renew lease\b.{0,300}?\bkube-system\/(?!vcluster-)/
+
+const lostInnerLeaseSteps: readonly RepairStep[] = [
+  { text: 'If a node with an etcd member has failed, bring it back. This pod recovers by itself.' },
+  {
+    text: 'If it repeats while all nodes are Ready, check the backing store and its disks.',
+    runbook: 'disks',
+  },
 ]
 
 /** The fields shared by all causes that are about a wrong flag of the API server. */
@@ -91,7 +105,7 @@ export const componentSymptoms: readonly Symptom[] = [
           'controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs',
         ],
         lintRuleId: 'flag-format',
-        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        checkCommand: buildSyncerLogCommand({ isPrevious: true }),
         outputIfConfirmed: 'The log names the flag.',
         steps: [
           {
@@ -215,7 +229,7 @@ export const componentSymptoms: readonly Symptom[] = [
           'controlPlane.statefulSet.resources',
         ],
         lintRuleId: 'storageclass-network-file',
-        checkCommand: buildSyncerLogCommand('--tail=200'),
+        checkCommand: buildSyncerLogCommand({ lineCount: 200 }),
         outputIfConfirmed: 'The log contains "Slow SQL" or "slow fdatasync".',
         warningText: 'Do not disable persistence to make it faster: the data would be lost with the pod.',
         steps: [
@@ -250,7 +264,7 @@ export const componentSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The backing store is unreachable or too slow',
-        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        checkCommand: buildSyncerLogCommand({ isPrevious: true }),
         outputIfConfirmed: 'Lines of etcd or kine above the message contain an error.',
         steps: [{ text: 'Diagnose the lines of etcd or kine as well: they name the cause.' }],
       },
@@ -258,7 +272,7 @@ export const componentSymptoms: readonly Symptom[] = [
         title: 'A flag of the API server is wrong',
         supportingPatterns: [/exit status 1/],
         requiredConditions: [settingIsSet('controlPlane.distro.k8s.apiServer.extraArgs')],
-        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        checkCommand: buildSyncerLogCommand({ isPrevious: true }),
         outputIfConfirmed: 'The log contains "unknown flag" or "invalid argument".',
         steps: [
           {
@@ -275,12 +289,17 @@ export const componentSymptoms: readonly Symptom[] = [
     rankedAs: 'client-request-failure',
     onlyFromSources: ['control-plane', 'syncer'],
     needsEvidenceToPickCause: true,
-    patterns: [/leader election lost/, /failed to renew lease \S+/, /failed to tryAcquireOrRenew/],
-    meaning:
-      'A replica could not renew its lease on the host cluster in time, and restarts. Another replica takes over.',
+    patterns: [
+      /leader election lost/,
+      /failed to renew lease \S+/,
+      /Failed to renew lease\b.{0,300}?lock"?[=:] ?"[^"]+/,
+      /failed to tryAcquireOrRenew/,
+    ],
+    meaning: 'A leader could not renew its lease in time, so its pod restarts. Another replica takes over.',
     causes: [
       {
         title: 'The API server of the host cluster was slow',
+        excludingPatterns: [innerLeasePattern],
         suspectSettingPaths: [
           'controlPlane.statefulSet.highAvailability.leaseDuration',
           'controlPlane.statefulSet.highAvailability.renewDeadline',
@@ -307,6 +326,13 @@ export const componentSymptoms: readonly Symptom[] = [
           },
         ],
       },
+      {
+        title: 'The backing store, which keeps this lease inside the virtual cluster, did not answer in time',
+        supportingPatterns: [innerLeasePattern],
+        checkCommand: 'kubectl get nodes',
+        outputIfConfirmed: 'A node is NotReady. If none has failed, the backing store may be slow.',
+        steps: lostInnerLeaseSteps,
+      },
     ],
   },
   // Source: pkg/k8s/k8s.go.
@@ -320,13 +346,11 @@ export const componentSymptoms: readonly Symptom[] = [
       {
         title: 'It lost its lease, because the API server answered too slowly',
         supportingPatterns: [/renew lease|leader ?election lost/],
-        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        checkCommand: buildSyncerLogCommand({ isPrevious: true }),
         outputIfConfirmed: 'The log contains "leaderelection lost" above the message.',
         steps: [
-          {
-            text: 'Give the control plane more CPU. If it has enough, the backing store is too slow.',
-            editsValuesFile: true,
-          },
+          ...lostInnerLeaseSteps,
+          { text: 'If the backing store is fast, give the control plane more CPU.', editsValuesFile: true },
         ],
       },
     ],

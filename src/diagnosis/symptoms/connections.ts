@@ -336,7 +336,7 @@ export const connectionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Diagnose the log of the control plane.',
-            commands: [buildSyncerLogCommand('--tail=50')],
+            commands: [buildSyncerLogCommand()],
           },
         ],
       },
@@ -429,7 +429,7 @@ export const connectionSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The API server is restarting, or its backing store is too slow',
-        checkCommand: buildSyncerLogCommand('--tail=50'),
+        checkCommand: buildSyncerLogCommand(),
       },
     ],
   },

@@ -1,5 +1,5 @@
 import { combineAlternatives } from '../regexp-parts.ts'
-import { restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
+import { restartControlPlaneCommand, buildSyncerLogCommand, buildLogTemplate } from './commands.ts'
 import { settingContains, settingEquals } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
@@ -278,8 +278,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
         title: 'The plugin was built for another vCluster version',
         supportingPatterns: [/[Ii]ncompatible|[Uu]nrecognized remote plugin|protocol version/],
         suspectSettingPaths: ['plugins', 'plugin'],
-        checkCommand:
-          'kubectl logs --selector=app=vcluster,release=$VC --all-containers --tail=50 --namespace=$NS',
+        checkCommand: buildLogTemplate('--selector=app=vcluster,release=$VC'),
         outputIfConfirmed: 'The log names the plugin.',
         steps: [
           {
@@ -321,7 +320,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       {
         title: 'This version of vCluster has a bug',
         supportingPatterns: [/loft-sh\/vcluster(?:-pro)?[/@]|"component": ?"vcluster"/],
-        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        checkCommand: buildSyncerLogCommand({ isPrevious: true }),
         outputIfConfirmed: 'The log ends with "goroutine" and a list of functions.',
         warningText: 'Do not go back by more than a patch release: the data may already have a newer format.',
         steps: [
@@ -445,7 +444,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       {
         title: 'A manifest is not valid, or a chart cannot be downloaded',
         suspectSettingPaths: ['experimental.deploy.vcluster'],
-        checkCommand: buildSyncerLogCommand('--tail=200'),
+        checkCommand: buildSyncerLogCommand({ lineCount: 200 }),
         outputIfConfirmed: 'The log names the manifest or the chart.',
         steps: [
           {

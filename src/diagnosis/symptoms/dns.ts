@@ -350,7 +350,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Wait 2 minutes, or diagnose the log of the control plane.',
-            commands: [buildSyncerLogCommand('--tail=50')],
+            commands: [buildSyncerLogCommand()],
           },
         ],
       },

@@ -99,6 +99,13 @@ export const harmlessSymptoms: readonly Symptom[] = [
     patterns: [/waiting for first consumer to be created before binding/],
     meaning: 'The volume is created as soon as a pod needs it.',
   },
+  // Source: kubelet.
+  {
+    id: 'harmless-no-previous-run',
+    rankedAs: 'harmless',
+    patterns: [/previous terminated container "[^"]+" in pod "[^"]+" not found/],
+    meaning: 'The node has no log of an earlier run of this container.',
+  },
   // Source: Go net/http.
   {
     id: 'harmless-tls-eof',

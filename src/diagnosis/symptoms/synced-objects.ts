@@ -88,7 +88,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'An old mapping of a recreated object is left',
-        checkCommand: buildSyncerLogCommand('--tail=50'),
+        checkCommand: buildSyncerLogCommand(),
         outputIfConfirmed: 'The message names both objects.',
         warningText: 'Do not clear all mappings of a running cluster.',
         steps: [

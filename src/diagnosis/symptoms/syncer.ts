@@ -223,7 +223,7 @@ export const syncerSymptoms: readonly Symptom[] = [
         ...buildDefectCause('service-range-fallback'),
         supportingPatterns: [fallbackServiceRangePattern],
         proofPatternForRepairCommands: 'failed to detect service CIDR',
-        checkCommand: buildSyncerLogCommand('--tail=-1'),
+        checkCommand: buildSyncerLogCommand({ lineCount: -1 }),
         outputIfConfirmed: 'The log contains "failed to detect service CIDR".',
       },
     ],

@@ -5,6 +5,7 @@ import { read } from '../../core/text/values/tree.ts'
 import type { NamedWorkload, RunbookContext } from './runbook-context.ts'
 import { kubectl, type RunbookBlock, type RunbookSection, runbookBlock } from './write.ts'
 import type { AlertName } from '../../core/chart/generators/alert-definitions.ts'
+import { listLogOptions } from '../../core/text/shell/log-options.ts'
 
 // The runbook's sections on Prometheus alerts. They tell the person on call what each alert means, and what
 // to do.
@@ -149,7 +150,12 @@ function buildInspectPodsBlock(
   return runbookBlock.command(
     [
       kubectl(context, 'describe', 'pods', ['--selector', selector]),
-      kubectl(context, 'logs', ['--selector', selector], ['--container', containerName], ['--tail', '100']),
+      kubectl(
+        context,
+        'logs',
+        ['--selector', selector],
+        ...listLogOptions({ container: containerName, lineCount: 100 }),
+      ),
     ],
     t`Give the output to vcluster-wizard diagnose. If a node is down, see "${t`When something fails`}".`,
   )

@@ -25,6 +25,7 @@ import {
   type RunbookSection,
   runbookBlock,
 } from './write.ts'
+import { listLogOptions } from '../../core/text/shell/log-options.ts'
 
 // The runbook's section "Verify": commands that show whether a new virtual cluster runs as configured, each
 // with its expected output.
@@ -87,7 +88,12 @@ function buildPodChecks(
     runbookBlock.command(
       [
         kubectl(context, 'describe', `${ownerResource},pods`, ['--selector', selector]),
-        kubectl(context, 'logs', kindAndName, ['--container', containerName], ['--tail', '100']),
+        kubectl(
+          context,
+          'logs',
+          kindAndName,
+          ...listLogOptions({ container: containerName, lineCount: 100 }),
+        ),
       ],
       t`Only if something is wrong.`,
     ),

@@ -23,6 +23,7 @@ import { awsKeyPlaceholders, listBackupBucketChecks } from './snapshot-bucket.ts
 import { listEnabledDistros } from '../topology/distro.ts'
 import { runWithWorkFolder } from '../../text/shell/backup-files.ts'
 import { buildSaveCertificatesCommands, describeSavedCertificates } from './save-certificates.ts'
+import { listLogOptions } from '../../text/shell/log-options.ts'
 
 // The wizard can add a CronJob that backs up the virtual cluster. This file lists what the job needs in the
 // host cluster, and the commands that try it after the installation.
@@ -82,8 +83,7 @@ export function buildBackupTrialScript({
     ['--for', 'jsonpath={.status.conditions[0].status}=True'],
     ['--timeout', '10m'],
   )
-  // After a failed init container, the later ones have no log.
-  const printLog = kubectl('logs', job, ['--all-containers'], ['--ignore-errors'])
+  const printLog = kubectl('logs', job, ...listLogOptions({}))
   return buildFailFastSubshell(
     kubectl('delete', job, ['--ignore-not-found']),
     kubectl('create job', jobName, ['--from', `cronjob/${cronJobName}`]),

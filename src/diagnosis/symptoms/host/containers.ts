@@ -1,10 +1,11 @@
-import { wrapInVclusterConnect, buildSyncerLogCommand } from '../commands.ts'
+import { wrapInVclusterConnect, buildSyncerLogCommand, buildLogTemplate } from '../commands.ts'
 import {
   componentOutsideVcluster,
   componentsInAndOutsideVcluster,
   settingIsSet,
 } from '../shared-conditions.ts'
 import type { Symptom } from '../symptom.ts'
+import { probeKillPattern } from '../../evidence/events.ts'
 
 // The known messages and states that appear when a container does not start, stops, or is not ready.
 
@@ -286,13 +287,13 @@ export const containerSymptoms: readonly Symptom[] = [
       {
         title: 'The control plane keeps restarting',
         appliesToComponents: ['control-plane'],
-        checkCommand: 'kubectl logs $POD --all-containers --previous --tail=50 --namespace=$NS',
+        checkCommand: buildLogTemplate('$POD', { isPrevious: true }),
         warningText: 'Do not reinstall the cluster or delete its volume: it holds all data.',
       },
       {
         title: '$POD keeps restarting',
         appliesToComponents: ['etcd', 'coredns', 'workload', componentOutsideVcluster],
-        checkCommand: 'kubectl logs $POD --all-containers --previous --tail=50 --namespace=$NS',
+        checkCommand: buildLogTemplate('$POD', { isPrevious: true }),
       },
     ],
   },
@@ -311,13 +312,14 @@ export const containerSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: kubelet; 137 stands for SIGKILL, whoever sent it.
+  // Source: kubelet; 137 stands for SIGKILL, whoever sent it. After a failed probe, vCluster exits with 0.
   {
     id: 'container-killed',
     rankedAs: 'waiting-or-restarting',
     alsoOccursWithoutVcluster: true,
-    patterns: [/[Ee]xit [Cc]ode:?\s+137/],
-    meaning: 'The container was killed, for example after a failed probe or for lack of memory.',
+    patterns: [/[Ee]xit [Cc]ode:?\s+137/, probeKillPattern],
+    meaning:
+      'The container was killed. If an event names a probe, the kubelet did that, and the probe may allow too little time. Otherwise, memory may have run out.',
     causes: [
       {
         title: 'The container was killed',
@@ -325,10 +327,11 @@ export const containerSymptoms: readonly Symptom[] = [
         checkCommand: 'kubectl get events --sort-by=.lastTimestamp --namespace=$NS',
       },
       {
-        title: 'The kubelet restarted the container, because its liveness probe failed',
+        title: 'The kubelet restarted the container, because its startup or liveness probe failed',
         appliesToComponents: componentsInAndOutsideVcluster,
-        supportingPatterns: [/failed liveness probe, will be restarted/],
-        checkCommand: 'kubectl logs $POD --all-containers --previous --tail=50 --namespace=$NS',
+        supportingPatterns: [probeKillPattern],
+        warningText: 'Do not reinstall the cluster or delete its volume: it holds all data.',
+        checkCommand: buildLogTemplate('$POD', { isPrevious: true }),
       },
     ],
   },
@@ -345,7 +348,7 @@ export const containerSymptoms: readonly Symptom[] = [
       {
         title: 'The control plane is still starting, or is waiting for its backing store',
         appliesToComponents: ['control-plane', 'etcd'],
-        checkCommand: buildSyncerLogCommand('--tail=50'),
+        checkCommand: buildSyncerLogCommand(),
       },
       {
         title: 'The control plane is overloaded',
@@ -384,7 +387,7 @@ export const containerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The pod is running, but not ready',
-        checkCommand: 'kubectl logs $POD --all-containers --tail=50 --namespace=$NS',
+        checkCommand: buildLogTemplate('$POD'),
       },
     ],
   },
@@ -399,7 +402,7 @@ export const containerSymptoms: readonly Symptom[] = [
       {
         title: 'The control plane cannot reach its backing store, or etcd has no leader',
         appliesToComponents: ['control-plane', 'etcd'],
-        checkCommand: buildSyncerLogCommand('--tail=50'),
+        checkCommand: buildSyncerLogCommand(),
       },
     ],
   },

@@ -341,7 +341,7 @@ export const volumeSymptoms: readonly Symptom[] = [
         title: 'CoreDNS is waiting for its list of nodes',
         supportingPatterns: [/NodeHosts/],
         suspectSettingPaths: ['sync.fromHost.nodes.enabled'],
-        checkCommand: buildSyncerLogCommand('--tail=30'),
+        checkCommand: buildSyncerLogCommand({ lineCount: 30 }),
         outputIfConfirmed:
           'The log shows an error of the control plane. Without one, the entry follows after the first workload has started.',
         steps: [{ text: 'If it stays, set sync.fromHost.nodes.enabled to true.', editsValuesFile: true }],

@@ -6,7 +6,7 @@ import type { Cause, Symptom } from '../symptom.ts'
 // server use an SQL database in place of etcd.
 
 /** Shows the log of the control plane before its last restart. */
-const crashLogCommand = buildSyncerLogCommand('--previous --tail=50')
+const crashLogCommand = buildSyncerLogCommand({ isPrevious: true })
 
 /** Matches a failed connection to the default port of MySQL (3306) or PostgreSQL (5432). */
 const databasePortUnreachablePattern = /dial tcp \S+:(3306|5432): (connect: connection refused|i\/o timeout)/

@@ -1,4 +1,9 @@
-import { applyValuesCommandMarker, restartControlPlaneCommand, buildSyncerLogCommand } from '../commands.ts'
+import {
+  applyValuesCommandMarker,
+  restartControlPlaneCommand,
+  buildSyncerLogCommand,
+  buildLogTemplate,
+} from '../commands.ts'
 import { standaloneCauses } from '../standalone.ts'
 import { componentOutsideVcluster, settingEquals } from '../shared-conditions.ts'
 import type { Symptom } from '../symptom.ts'
@@ -143,7 +148,7 @@ export const runningEtcdSymptoms: readonly Symptom[] = [
       {
         title: 'Two controllers change the same synced object again and again',
         supportingPatterns: [/ingress|rancher/],
-        checkCommand: buildSyncerLogCommand('--tail=200'),
+        checkCommand: buildSyncerLogCommand({ lineCount: 200 }),
         outputIfConfirmed: 'The log updates the same object every few seconds.',
         warningText: 'Do not delete the volume or files of etcd, and do not defragment all members at once.',
         steps: [
@@ -350,7 +355,7 @@ export const runningEtcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'etcd has no majority, a slow disk or no space left',
-        checkCommand: 'kubectl logs statefulset/$ETCD --tail=50 --namespace=$NS',
+        checkCommand: buildLogTemplate('statefulset/$ETCD'),
         warningText: 'Do not restart all members at once.',
       },
     ],
@@ -400,7 +405,7 @@ export const runningEtcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A ConfigMap, Secret or custom resource is too large',
-        checkCommand: buildSyncerLogCommand('--tail=50'),
+        checkCommand: buildSyncerLogCommand(),
         outputIfConfirmed: 'The log names the object.',
         steps: [{ text: 'Split the object, or store the data elsewhere.' }],
       },

@@ -1,4 +1,5 @@
 import type { Symptom } from '../symptom.ts'
+import { buildLogTemplate } from '../commands.ts'
 
 // The known messages with which the vCluster CLI or vCluster Platform refuses a command, such as create,
 // connect, delete or snapshot.
@@ -24,7 +25,7 @@ export const cliSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'vCluster is older than 0.27',
-        checkCommand: 'kubectl logs --selector=app=vcluster,release=$VC --tail=20 --namespace=$NS',
+        checkCommand: buildLogTemplate('--selector=app=vcluster,release=$VC', { lineCount: 20 }),
         outputIfConfirmed: 'The log names expired certificates.',
         steps: [
           {

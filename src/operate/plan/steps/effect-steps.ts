@@ -27,6 +27,7 @@ import {
   buildDeleteEtcdClaimsBlocks,
 } from './effect-step-blocks.ts'
 import { hostPathColumns } from '../../../core/cluster/changes/index.ts'
+import { listLogOptions } from '../../../core/text/shell/log-options.ts'
 
 // Some effects of an upgrade need manual work. For example, a larger disk requires that the volume claims are
 // expanded first. Each effect names the steps that it needs, and this file has the title and the commands of
@@ -203,10 +204,12 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
     blocks: ({ contextAfterChange }) => [
       runbookBlock.titledCommand(
         t`Show the log of the control plane`,
-        kubectl(contextAfterChange, 'logs', `pod/${contextAfterChange.controlPlane.pods[0] ?? ''}`, [
-          '--container',
-          contextAfterChange.controlPlane.containerName,
-        ]),
+        kubectl(
+          contextAfterChange,
+          'logs',
+          `pod/${contextAfterChange.controlPlane.pods[0] ?? ''}`,
+          ...listLogOptions({ container: contextAfterChange.controlPlane.containerName }),
+        ),
         t`You should see that the etcd database was migrated, and the virtual cluster should still have its objects. Otherwise, stop here: the old etcd still has the data.`,
       ),
     ],

@@ -1,0 +1,21 @@
+import type { ShellOption } from './command.ts'
+
+export interface LogSelection {
+  /** By default, all containers are read, init containers too. */
+  readonly container?: string
+  /** Reads the run before the last restart. */
+  readonly isPrevious?: boolean
+  /** -1 stands for all lines. By default, kubectl prints all lines of one pod, but only 10 with a selector. */
+  readonly lineCount?: number
+}
+
+/**
+ * Lists the options of every `kubectl logs` that we print. Without `--ignore-errors`, kubectl stops at the
+ * first container that has no log: one that has not started, has no earlier run, or is on a dead node.
+ */
+export function listLogOptions({ container, isPrevious, lineCount }: LogSelection): readonly ShellOption[] {
+  const options: ShellOption[] = [container === undefined ? ['--all-containers'] : ['--container', container]]
+  if (isPrevious) options.push(['--previous'])
+  if (lineCount !== undefined) options.push(['--tail', String(lineCount)])
+  return [...options, ['--ignore-errors']]
+}
