@@ -7,12 +7,17 @@ import {
   listRecoverySteps,
   findUnspreadDomainKind,
   isBlockedByTaintedNodes,
+  mayHangOnEtcd,
+  predictFailureOutcome,
 } from '../../core/cluster/failures/index.ts'
 import { type RunningClusterHealth, predictHealthAfterNodeFailure } from '../../core/cluster/host/index.ts'
-import { pickStatedReleaseFields } from '../../core/index.ts'
+import { pickStatedReleaseFields, sysctlsPath } from '../../core/index.ts'
+import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { Icon } from '../../ui/Icon.tsx'
+import { deadMemberSwitch } from '../../wizard/steps/high-availability/dead-member.ts'
+import { goToSettingField } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import { useWhatIfState } from '../base/state/what-if.ts'
@@ -131,7 +136,27 @@ export function FailureRecoverySteps({
           ))}
         </ol>
       )}
+      {mayHangOnEtcd(installation, failure, predictFailureOutcome(installation, failure)) && (
+        <DeadMemberAdvice />
+      )}
     </section>
+  )
+}
+
+function DeadMemberAdvice(): React.JSX.Element | null {
+  const isOffered = useWizard(
+    ({ config, view }) => deadMemberSwitch.when?.(config, view) && !deadMemberSwitch.isActive(config, view),
+  )
+  // The switch restarts the pods, which must wait while a real node is down.
+  const isNodeReallyDown = useWhatIfState((state) => state.realFailedNodeName !== null)
+  if (!isOffered || isNodeReallyDown) return null
+  return (
+    <p>
+      {messages.deadMemberAdvice()}{' '}
+      <Button variant="link" onClick={() => goToSettingField(sysctlsPath)}>
+        {translate(deadMemberSwitch.title)}
+      </Button>
+    </p>
   )
 }
 

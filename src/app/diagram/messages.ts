@@ -115,6 +115,7 @@ export const whatIfMessages = {
   whatStillWorks: () => t`What still works`,
   runningClusters: () => t`Running virtual clusters`,
   recoveryHeading: () => t`What to do if it happens`,
+  deadMemberAdvice: () => t`A switch makes the restart and the hang rarer:`,
   recoversByItself: () => t`Nothing. It recovers by itself.`,
   allFailures: () => t`All failures at a glance`,
   whatFails: () => t`What fails`,

@@ -11,6 +11,7 @@ import { etcdClientMountSetUp } from '../steps/backing-store/client-certificate.
 import { fipsSetUp } from '../steps/distro/fips.ts'
 import { prometheusAlertsSetUp } from '../steps/high-availability/alerts.ts'
 import { disruptionBudgetsSetUp } from '../steps/high-availability/budgets.ts'
+import { deadMemberSetUp } from '../steps/high-availability/dead-member.ts'
 import { internetAccessSetUp, kubeletMetricsSetUp, tokenSecretsSetUp } from '../steps/isolation/hardening.ts'
 import { limitRangeSetUp, networkIsolationSetUp, quotaSetUp } from '../steps/isolation/policies.ts'
 import { scheduledSnapshotSetUps } from '../steps/persistence/backups.ts'
@@ -51,6 +52,7 @@ export const setUps: readonly SetUp[] = [
   prometheusAlertsSetUp,
   nodeSelectionSetUp,
   ...hostPolicySetUps,
+  deadMemberSetUp,
   httpProxySetUp,
   dnsZonesSetUp,
   apiAccessSetUp,

@@ -221,6 +221,7 @@ export const ruleIds = [
   'k8s-version-field',
   'k8s-version-follows-host',
   'k8s-version-unsupported',
+  'keepalive-host-too-old',
   'kind-explained',
   'kind-flip',
   'kube-ovn-setup',

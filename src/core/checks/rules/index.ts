@@ -38,6 +38,7 @@ import { noReplicasRules } from './high-availability/no-replicas.ts'
 import { customRoutingRules } from './access/custom-routing.ts'
 import { externalDatabaseRules } from './backing-store/external-database.ts'
 import { externalEtcdRules } from './backing-store/external-etcd.ts'
+import { keepaliveRule } from './high-availability/keepalive.ts'
 import { leaderElectionRules } from './high-availability/ha-lease.ts'
 import { haReplicaRules, haRequirementRules } from './high-availability/ha.ts'
 import { sqliteReplicasRule } from './high-availability/sqlite-replicas.ts'
@@ -201,6 +202,7 @@ export const rules: readonly Rule[] = [
   ...externalDatabaseRules,
   ...externalEtcdRules,
   ...leaderElectionRules,
+  keepaliveRule,
   ...haReplicaRules,
   ...haRequirementRules,
   sqliteReplicasRule,

@@ -2,7 +2,7 @@
  * Public API for failures: what still works when a pod, node, zone, volume or the host API server fails, and
  * where the pods run.
  */
-export { type FailureEffectDescription, describeFailureEffects } from './describe-effects.ts'
+export { type FailureEffectDescription, describeFailureEffects, mayHangOnEtcd } from './describe-effects.ts'
 export { findCrowdedNodeOrZone } from './crowded-node-or-zone.ts'
 export { convertFailureToEvent, type FailureEvent, parseFailureScenario } from './parse-scenario.ts'
 export { predictFailureOutcome } from './failure.ts'
