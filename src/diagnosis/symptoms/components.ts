@@ -10,8 +10,8 @@ import type { Cause, RepairStep, Symptom } from './symptom.ts'
  * deadline is left out, because it is a timeout and not a wrong flag.
  */
 const commandFailedPatterns = [
-  /"command failed" err="(?!context deadline)/,
-  /command failed.*"err": "(?!context deadline)/,
+  /"command failed" err="(?!.{0,200}context deadline)/,
+  /command failed.*"err": "(?!.{0,200}context deadline)/,
 ]
 
 /**
@@ -27,6 +27,14 @@ const lostInnerLeaseSteps: readonly RepairStep[] = [
     runbook: 'disks',
   },
 ]
+
+const lostInnerLeaseCause: Cause = {
+  title: 'The backing store, which keeps this lease inside the virtual cluster, did not answer in time',
+  supportingPatterns: [innerLeasePattern],
+  checkCommand: 'kubectl get nodes',
+  outputIfConfirmed: 'A node is NotReady. If none has failed, the backing store may be slow.',
+  steps: lostInnerLeaseSteps,
+}
 
 /** The fields shared by all causes that are about a wrong flag of the API server. */
 const apiServerFlagFields: Omit<Cause, 'title'> = {
@@ -239,6 +247,7 @@ export const componentSymptoms: readonly Symptom[] = [
           },
         ],
       },
+      lostInnerLeaseCause,
       {
         title: 'A webhook of the virtual cluster does not answer',
         supportingPatterns: [/webhook/],
@@ -326,13 +335,7 @@ export const componentSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      {
-        title: 'The backing store, which keeps this lease inside the virtual cluster, did not answer in time',
-        supportingPatterns: [innerLeasePattern],
-        checkCommand: 'kubectl get nodes',
-        outputIfConfirmed: 'A node is NotReady. If none has failed, the backing store may be slow.',
-        steps: lostInnerLeaseSteps,
-      },
+      lostInnerLeaseCause,
     ],
   },
   // Source: pkg/k8s/k8s.go.

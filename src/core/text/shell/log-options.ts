@@ -5,7 +5,7 @@ export interface LogSelection {
   readonly container?: string
   /** Reads the run before the last restart. */
   readonly isPrevious?: boolean
-  /** -1 stands for all lines. By default, kubectl prints all lines of one pod, but only 10 with a selector. */
+  /** -1 stands for all lines. With a selector, kubectl's default is 10. */
   readonly lineCount?: number
 }
 
