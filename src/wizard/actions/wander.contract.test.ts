@@ -395,7 +395,7 @@ test('with nothing typed, the link is complete', () =>
   ).toBeGreaterThan(numRuns))
 
 // Few walks would meet a new question, so each answer is also tried once.
-test.each(['chart: 0.24', 'chart: 0.30', 'oidc: on'])(
+test.each(['chart: 0.24', 'chart: 0.30', 'oidc: on', 'store: deployed-etcd'])(
   'after %s, every answer gives a complete link',
   (first) => {
     const config = clicked(firstVisit(), 'platform: eks', 'store: embedded-etcd', first)
@@ -410,7 +410,9 @@ test('a switch stays in view with private nodes, until it is turned off', () => 
   const ownNodes = clicked(firstVisit(), 'preset: own-nodes')
   const hidden = controlsOf(firstVisit()).filter(
     ({ name, answers }) =>
-      answers.includes('on') && !controlNamed(ownNodes, name) && !/^(?:synced|hardening)/.test(name),
+      answers.includes('on') &&
+      !controlNamed(ownNodes, name) &&
+      !/^(?:synced|hardening|dead-etcd)/.test(name),
   )
   expect(hidden.length).toBeGreaterThan(14)
   for (const { name, chosen } of hidden) {

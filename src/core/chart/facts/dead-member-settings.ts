@@ -23,7 +23,8 @@ export const keepaliveSysctls = [
 ]
 
 /**
- * Earlier kubelets treat these sysctls as unsafe. Source: kubernetes.io/docs/tasks/administer-cluster/sysctl-cluster.
+ * Earlier kubelets treat these sysctls as unsafe.
+ * Source: kubernetes.io/docs/tasks/administer-cluster/sysctl-cluster.
  * @checked 2027-01-03
  */
 export const firstKubeVersionWithKeepalive = '1.29'

@@ -1,3 +1,4 @@
+import { keepaliveSysctls, sysctlsPath } from '../../../chart/facts/dead-member-settings.ts'
 import { spotLabels } from '../../../chart/facts/node-labels.ts'
 import { explainInvalidCron, readCronTimeZone } from '../../../text/formats/cron.ts'
 import { isKnownTimeZone } from '../../../text/formats/go-time-zones.ts'
@@ -46,6 +47,7 @@ const isDockerDataVolume = matches(/^[a-z0-9-]{1,80}-data:\/opt\/local-path-prov
 /** By the whole path, without list indices. */
 const testsByPath = new Map<string, ValueTest>([
   [`${pod}.env`, (item) => isGoMemoryLimit(item) || isFixedVariable(item)],
+  [sysctlsPath.join('.'), isOneOf(...keepaliveSysctls)],
   [`${pod}.pods.annotations.${auditAnnotation}`, isOneOf(metadataAuditPolicy)],
   [`${volumes}.downwardAPI.items.fieldRef.fieldPath`, isOneOf(`metadata.annotations['${auditAnnotation}']`)],
   [`${volumes}.downwardAPI.items.path`, isFileName],
