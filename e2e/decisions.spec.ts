@@ -100,3 +100,23 @@ test('the policies of the host are met key by key, and taken back', async ({ wiz
   for (const control of await switches.all()) await control.click()
   expect(load(await download(page))).toEqual(load(plainFile))
 })
+
+test('an own S3 server asks for a login at its field, where the user can decline', async ({
+  wizard,
+  page,
+}) => {
+  const form = page.getByRole('main')
+  await wizard.open('persistence')
+  await form.getByRole('radio', { name: 'S3', exact: true }).click()
+  await form.getByRole('textbox', { name: 'Bucket URL' }).fill('s3://backups')
+  await form.getByRole('textbox', { name: 'S3 server' }).fill('https://s3.corp.example')
+  await page.keyboard.press('Tab')
+  await expect(form.getByRole('link', { name: '1 warning' })).toBeVisible()
+
+  await form.getByRole('button', { name: 'Accept…' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByRole('textbox', { name: 'Reason' }).fill('The bucket is open')
+  await dialog.getByRole('button', { name: 'Accept', exact: true }).click()
+  await expect(form.getByRole('link', { name: '1 warning' })).toBeHidden()
+  expect(await download(page)).toContain('accept backup-login-missing: The bucket is open')
+})

@@ -52,7 +52,7 @@ test('a finding about the backup job is shown at the backups', async () => {
 test('a warning without a fix can be accepted at its field', async () => {
   const { user, values } = await openPage({ at: 'backing-store' })
   await user.click(form().getByRole('radio', { name: /^External database/ }))
-  await user.type(await form().findByLabelText('Connection string'), 'postgres://u:k7x@db.corp/v')
+  await user.type(await form().findByLabelText('Connection string'), 'mysql://u:k7x@tcp(db.corp:3306)/v')
   const warning = (await form().findByText(/Keep the file out of Git, and/)).closest<HTMLElement>(
     '[data-severity]',
   )

@@ -8,8 +8,8 @@ import { Prose } from '../../ui/Prose.tsx'
 
 // Displays one step of the installation guide. Long and optional commands are collapsed.
 
-/** The virtual cluster works without these steps, which deploy something into it and try out a backup. */
-const optionalStepIds = new Set(['deploy', 'backup-trial'])
+/** This step only tries the virtual cluster out. */
+const optionalStepId = 'deploy'
 /** These steps are the installation itself, so their commands stay visible however long they are. */
 const essentialStepIds = new Set(['secrets', 'commit', 'install', 'join'])
 const maxExpandedLines = 12
@@ -38,7 +38,7 @@ export function StepBody({ step, needsBash }: StepBodyProps): React.JSX.Element 
       {needsBash && <p>{describeNeedForBash()}</p>}
     </>
   )
-  if (optionalStepIds.has(step.id))
+  if (step.id === optionalStepId)
     return (
       <CollapsedSection title={t`Optional: show the commands`}>
         {commands}

@@ -4,6 +4,7 @@ import { describeRequiredShell } from '../../operate/runbook/markdown.ts'
 import {
   buildListVolumesBlock,
   buildRecovery,
+  buildRecoveryPreparation,
   formatRunbookMarkdown,
   getRecoveryTitle,
   runbookBlock,
@@ -108,8 +109,13 @@ function CompletenessQuestion({ outcome }: { readonly outcome: string }): React.
   )
 }
 
-function NoSteps({ state: { config, view } }: { readonly state: WizardState }): React.JSX.Element {
+function NoSteps({ state: { config, catalog, view } }: { readonly state: WizardState }): React.JSX.Element {
   const [rejection] = view.helmRejections
+  const preparation = useMemo(
+    () => buildRecoveryPreparation({ config, catalog, view, topology: view.topology }),
+    [config, catalog, view],
+  )
+  const title = t`Before you install again`
   function openRestore(): void {
     showFleetMember(config.release.name)
     openRunbookChapter('restore')
@@ -129,6 +135,12 @@ function NoSteps({ state: { config, view } }: { readonly state: WizardState }): 
         )}
       </Panel>
       <ReadOnlySteps namespace={config.release.namespace} />
+      {preparation.length > 0 && (
+        <>
+          <h2>{title}</h2>
+          <RunbookBlocks title={title} blocks={preparation} />
+        </>
+      )}
     </>
   )
 }

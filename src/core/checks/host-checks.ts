@@ -30,7 +30,7 @@ import { listSafeguardChecks } from '../cluster/needs/aks-safeguards.ts'
 import { listPassthroughChecks } from '../cluster/needs/tls-passthrough.ts'
 import { listExportChecks } from '../cluster/needs/kubeconfig-export.ts'
 import { listDnsLoginChecks } from '../cluster/needs/pull-secrets.ts'
-import { listEtcdCertificateChecks } from '../cluster/needs/etcd-certificate.ts'
+import { listDatabaseChecks, listEtcdCertificateChecks } from '../cluster/needs/external-store.ts'
 import { formatEnsureNamespaceCommand } from '../text/shell/ensure-namespace.ts'
 import { hasPrivateNodes } from '../cluster/topology/paths.ts'
 
@@ -221,6 +221,7 @@ function listChecksForSettings({
   const checks = [
     ...listReferencedHostObjectChecks(effectiveValues, release),
     ...listEtcdCertificateChecks(effectiveValues, { cluster, release }),
+    ...listDatabaseChecks(effectiveValues, { cluster, release }),
     // A set-up may have a method that lists its own checks.
     ...setUps.flatMap((setUp) => setUp.listHostChecks?.(effectiveValues, { cluster, release }) ?? []),
   ]

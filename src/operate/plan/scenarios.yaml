@@ -103,6 +103,7 @@ a database is dumped after the control plane has stopped, and Flux does not inte
   installer: {tool: flux}
   steps:
     check:
+    check-host: pg_isready
     automation-off: automatic rollbacks Skip this if your
     back-up:
     pause:

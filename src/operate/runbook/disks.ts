@@ -36,7 +36,7 @@ export function buildDisksSection(context: RunbookContext): RunbookSection | nul
       ),
       ...runbookBlock.list([
         t`"stalls": a sync took more than 1.024 s, which may cause leader elections and failed writes. Run the block again later: if the number grows, change the storage class.`,
-        t`"slow": more than 1% of the syncs took more than 32 ms, which can also mean load. Check whether etcd lacks CPU or shares a busy disk; otherwise, change the storage class.`,
+        t`"slow": more than 1% of the syncs took more than 32 ms. That is well beyond the advice, and can also mean load. Check whether etcd lacks CPU or shares a busy disk; otherwise, change the storage class.`,
         t`"no sign of trouble so far": this does not prove that the disk is fast enough. Check again under your usual load.`,
         t`"not checked": the line says why. A new member may need several minutes to reach 500 syncs.`,
       ]),

@@ -11,7 +11,13 @@ import {
   listNamedWorkloads,
   type RunbookContext,
 } from './runbook-context.ts'
-import { type RunbookBlock, buildHostCheckBlocks, type RunbookSection, runbookBlock } from './write.ts'
+import {
+  type RunbookBlock,
+  buildHostCheckBlocks,
+  buildPlaceholderBlocks,
+  type RunbookSection,
+  runbookBlock,
+} from './write.ts'
 import { buildLabelOptions } from '../../core/cluster/needs/nodes.ts'
 
 // The runbook's section "Before you start": the checks of tools, permissions, storage and nodes that come
@@ -88,10 +94,11 @@ function buildCanCreateCommand(resource: string, ...options: readonly ShellOptio
  */
 function buildPreparationBlocks({ view }: RunbookContext): readonly RunbookBlock[] {
   const blocks: RunbookBlock[] = []
-  for (const { help, title } of view.manualHostChecks) {
+  for (const check of view.manualHostChecks) {
+    const { help, title } = check
     if (help?.kind !== 'preparation') continue
     const command = wrapRawShellText(help.text, { changeScope: 'cluster' })
-    blocks.push(runbookBlock.command(command, t`Afterwards: ${title}.`))
+    blocks.push(...buildPlaceholderBlocks(check), runbookBlock.command(command, t`Afterwards: ${title}.`))
   }
   return blocks
 }

@@ -7,7 +7,8 @@ import {
   buildRestoreSection,
   buildScheduledRestoreSection,
 } from './back-up.ts'
-import { addWrongClusterGuards } from './host-guard.ts'
+import { addKubeContextGuards, addWrongClusterGuards } from './host-guard.ts'
+import { buildRecreateNamespaceBlocks } from './lost-namespace/namespace.ts'
 import { buildCertificatesSection } from './certificates.ts'
 import { buildConnectSection, buildDnsRecordSection, buildJoinNodesSection } from './connect.ts'
 import { buildDisksSection } from './disks.ts'
@@ -27,7 +28,13 @@ import { type RunbookContext, collectRunbookContext, type RunbookInput } from '.
 import { buildFirstPodSection, buildUpgradeSection } from './first-pod-and-upgrade.ts'
 import { buildVerifySection } from './verify.ts'
 import { buildHostlessRunbookSections } from './without-host.ts'
-import { type Runbook, type RunbookSection, type SectionWriter, runbookBlock } from './write.ts'
+import {
+  type RunbookBlock,
+  type Runbook,
+  type RunbookSection,
+  type SectionWriter,
+  runbookBlock,
+} from './write.ts'
 import { describeRenderFailure } from '../../core/text/go/helm-error.ts'
 import type { BackupLocation } from './lost-namespace/backup-location.ts'
 
@@ -100,6 +107,13 @@ export function buildRecovery(
 ): readonly RecoveryPart[] {
   const context = collectRunbookContext(input)
   return context && !planMachines(input.config) ? buildRecoveryParts(context, answer) : []
+}
+
+/** Returns what to create before the installation, for a backing store whose recovery has no parts. */
+export function buildRecoveryPreparation(input: RunbookInput): readonly RunbookBlock[] {
+  const context = collectRunbookContext(input)
+  if (!context || planMachines(input.config)) return []
+  return addKubeContextGuards(context, buildRecreateNamespaceBlocks(context))
 }
 
 function buildHostedSections(context: RunbookContext): readonly RunbookSection[] {

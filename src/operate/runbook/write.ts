@@ -1,3 +1,4 @@
+import { describePlaceholders } from '../../core/text/shell/placeholder-note.ts'
 import type { HostCheck } from '../../core/checks/host-checks.ts'
 import { findHelmRecordNamespace } from '../../core/exchange/installers/tools.ts'
 import type { InstallerStep } from '../../core/exchange/installers/shared/operations.ts'
@@ -176,3 +177,9 @@ export const buildHostCheckBlocks = (checks: readonly HostCheck[]): readonly Run
     const expectedResult = `${title}.`
     return runbookBlock.command(wrapRawShellText(checkCommand, { changeScope: 'nothing' }), expectedResult)
   })
+
+/** Says which words to replace before the block with a check's `preparation`; empty if there are none. */
+export function buildPlaceholderBlocks(check: HostCheck): readonly RunbookBlock[] {
+  const text = describePlaceholders(check.help?.placeholders)
+  return text === '' ? [] : [runbookBlock.introduction(text)]
+}

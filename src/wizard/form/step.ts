@@ -127,8 +127,6 @@ export interface Suggestion {
   readonly note: string
   /** The value is not recommended, and `note` explains why. */
   readonly isDiscouraged?: boolean
-  /** Once the value is chosen, `note` replaces the help text of the field. */
-  readonly replacesHelpText?: true
 }
 
 export type SuggestionProvider = (config: Config, catalog: Catalog) => readonly Suggestion[]

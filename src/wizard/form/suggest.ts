@@ -73,11 +73,7 @@ export const suggestEtcdTags: SuggestionProvider = (_, catalog) => {
 }
 
 const listSelfManagedClasses = (): readonly Suggestion[] => [
-  {
-    value: 'longhorn',
-    note: t`Longhorn. One storage replica is enough with 3 etcd members.`,
-    replacesHelpText: true,
-  },
+  { value: 'longhorn', note: t`Longhorn. One storage replica is enough with 3 etcd members.` },
   { value: 'rook-ceph-block', note: t`Ceph block storage through Rook; speed depends on the pool.` },
   { value: 'openebs-hostpath', note: t`Local disk: lost with its node.` },
   { value: 'local-path', note: t`Local disk: lost with its node.` },

@@ -3,7 +3,7 @@ import type { ChartSetting, DerivedView } from '../../../core/index.ts'
 import { NumberInput, TextInput } from '../../../ui/Field.tsx'
 import { SuggestInput } from '../../../ui/SuggestInput.tsx'
 import { MissingValueMarker } from '../../../ui/MissingValueMarker.tsx'
-import type { FieldEntry, Suggestion } from '../../../wizard/form/step.ts'
+import type { FieldEntry } from '../../../wizard/form/step.ts'
 import { deferDuringClick } from '../../base/loading/defer-during-click.ts'
 import { useDeepEqualSelector, useWizard } from '../../base/state/store.ts'
 import type { ControlProps } from './controls.tsx'
@@ -68,7 +68,7 @@ export function SingleLineField({ setting, entry, ids }: ControlProps): React.JS
   return (
     <SettingFrame
       id={ids.control}
-      entry={applySuggestionHelp(entry, suggestions, text)}
+      entry={entry}
       setting={setting}
       error={error}
       suggestedFix={suggestedFix}
@@ -117,14 +117,4 @@ function useFreezableWidth({ hasLongText }: { readonly hasLongText: boolean }) {
     // The layout must not change in the middle of the click that takes the focus away.
     releaseWidth: (): void => deferDuringClick(() => setWasFullWidthWhenFrozen(null)),
   }
-}
-
-/** Some suggestions have a note that replaces the help text of the field while they are selected. */
-function applySuggestionHelp(
-  entry: FieldEntry,
-  suggestions: readonly Suggestion[],
-  text: string,
-): FieldEntry {
-  const suggestion = suggestions.find(({ value, replacesHelpText }) => replacesHelpText && value === text)
-  return suggestion?.note ? { ...entry, help: suggestion.note } : entry
 }

@@ -169,6 +169,19 @@ export function findHintedKind(name: string): StorageKind | null {
 export const findSsdAlternative = (hardDiskClass: string): string | undefined =>
   ssdClassByHardDiskClass.get(hardDiskClass)
 
+/** Classes of the clouds whose names other platforms use too. */
+const genericCloudNames = [...platformDependentNames, 'managed']
+
+/** Returns the one of EKS, GKE and AKS to which a name clearly belongs, or null. */
+export function findCloudOfClass(className: string): Platform | null {
+  if (genericCloudNames.includes(className)) return null
+  const cloudEntry = knownClasses.find(
+    ({ platforms, names }) =>
+      [eks, gke, aks].includes(platforms) && names.some((pattern) => matchesName(pattern, className)),
+  )
+  return cloudEntry?.platforms[0] ?? null
+}
+
 function findKnownClass(className: string, platform: Platform | null): KnownClasses | undefined {
   const entries = knownClasses.filter(({ names }) => names.some((pattern) => matchesName(pattern, className)))
   const platformEntry = entries.find(({ platforms }) => platform !== null && platforms.includes(platform))

@@ -12,6 +12,7 @@ import { claimSizeRules } from './persistence/claims.ts'
 import { cloudDiskRules } from './persistence/cloud-disks.ts'
 import { alertsOutdatedRule, alertsWithoutCertificatesRule } from './high-availability/alerts.ts'
 import { backupJobBrokenRule } from './persistence/backup-job.ts'
+import { backupLoginRule } from './persistence/backup-login.ts'
 import { cloudEgressRules } from './isolation/cloud-egress.ts'
 import { componentFlagRules } from './distro/component-flags.ts'
 import { requestLimitRules } from './distro/request-limits.ts'
@@ -242,6 +243,7 @@ export const rules: readonly Rule[] = [
   ...networkPolicyRules,
   ...unreachableRules,
   backupJobBrokenRule,
+  backupLoginRule,
   alertsOutdatedRule,
   alertsWithoutCertificatesRule,
   noProxyIncompleteRule,

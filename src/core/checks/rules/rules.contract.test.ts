@@ -59,6 +59,8 @@ const errors = (config: Config): readonly string[] =>
 
 /** Whether the chart version has this setting. Maps and lists of any content have every key. */
 function exists(catalog: Catalog, path: Path): boolean {
+  // A variable of the backup job is addressed below the text that contains it.
+  if (path.at(-2) === 'manifestsTemplate') return exists(catalog, path.slice(0, -1))
   return path.some((_, end) => {
     const field = findChartSetting(catalog, path.slice(0, path.length - end))
     return field !== null && (end === 0 || field.itemType === 'any')

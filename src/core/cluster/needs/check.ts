@@ -55,6 +55,8 @@ interface HostCheckHelp {
   readonly text: string
   /** `commands` are only needed if the check fails, whereas a `preparation` is always needed first. */
   readonly kind: 'manifest' | 'commands' | 'preparation'
+  /** For a `preparation`: the words in capitals that the user must replace in `text`. */
+  readonly placeholders?: readonly string[]
   /** The same help for another kind of host cluster, shown while it is unknown which kind the user has. */
   readonly otherHostVariant?: { readonly label: string; readonly text: string }
 }
@@ -157,10 +159,14 @@ export function buildNamespacedObjectCheck(
 }
 
 /** Builds the help for an object that the user must always create first, with the given commands. */
-export const buildHowToCreateHelp = (commands: string): HostCheckHelp => ({
+export const buildHowToCreateHelp = (
+  commands: string,
+  placeholders: readonly string[] = [],
+): HostCheckHelp => ({
   label: t`How to create it`,
   kind: 'preparation',
   text: commands,
+  placeholders,
 })
 
 /**
@@ -180,6 +186,7 @@ export function buildSecretCheck(
     ...buildNamespacedObjectCheck('Secret', name, namespace, Object.keys(placeholders)),
     help: buildHowToCreateHelp(
       formatCommandText('kubectl create secret generic', name, ...literals, ['--namespace', namespace]),
+      Object.values(placeholders).filter((word) => word !== ''),
     ),
   }
 }

@@ -166,7 +166,7 @@ function listPullSecretChecks(
 
 function buildPullSecretCheck(
   name: string,
-  { release, registry = 'REGISTRY' }: ReleaseAndRegistry,
+  { release, registry }: ReleaseAndRegistry,
   namespace: string,
 ): HostCheck {
   const check = buildNamespacedObjectCheck('Secret', name, namespace)
@@ -175,10 +175,11 @@ function buildPullSecretCheck(
   const createCommand = formatCommandText(
     'kubectl create secret docker-registry',
     name,
-    ['--docker-server', registry],
+    ['--docker-server', registry ?? 'REGISTRY'],
     ['--docker-username', 'USER'],
     ['--docker-password', 'PASSWORD'],
     ['--namespace', namespace],
   )
-  return { ...check, help: buildHowToCreateHelp(createCommand) }
+  const placeholders = [...(registry === undefined ? ['REGISTRY'] : []), 'USER', 'PASSWORD']
+  return { ...check, help: buildHowToCreateHelp(createCommand, placeholders) }
 }

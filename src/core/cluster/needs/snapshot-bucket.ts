@@ -149,13 +149,15 @@ function buildAccessPolicy({ name, folder }: AmazonBucket): JsonObject {
   }
 }
 
-/**
- * The command of this check prints the OpenID Connect issuer of the host cluster, which the cloud must trust.
- */
+export const issuerTrustCheckId = 'software/snapshot-identity'
+
+/** The command of this check prints the OpenID Connect issuer of the host cluster. */
 function buildIssuerTrustCheck(serviceAccount: string): HostCheck {
-  return buildKubectlGetCheck(
-    'snapshot-identity',
-    t`Backups have no credentials Secret, so the cloud must trust the service account ${serviceAccount} of this issuer`,
-    ['--raw', '/.well-known/openid-configuration'],
-  )
+  return {
+    ...buildKubectlGetCheck('snapshot-identity', t`The bucket accepts backups without a credentials Secret`, [
+      '--raw',
+      '/.well-known/openid-configuration',
+    ]),
+    expectedOutput: t`This shows who issues the tokens of the service account ${serviceAccount}. The bucket’s provider must trust them. If it does not, name a Secret in Persistence.`,
+  }
 }

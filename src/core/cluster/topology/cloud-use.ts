@@ -96,13 +96,17 @@ function listAnnotationKeys(values: JsonObject, accountKey: ServiceAccountKey): 
   return Object.keys(read.object(values, ['controlPlane', 'advanced', accountKey, 'annotations']))
 }
 
+/** Checks whether the control plane's service account, which the backup job uses too, names an IAM role. */
+export function hasControlPlaneRole(values: JsonObject): boolean {
+  return listAnnotationKeys(values, 'serviceAccount').includes('eks.amazonaws.com/role-arn')
+}
+
 /**
  * Finds a setting for which the control plane needs AWS credentials that the values do not provide. On EKS,
  * they then come from Pod Identity. Source: vcluster-docs _fragments/snapshots-s3-aws.mdx.
  */
 export function findSettingNeedingPodIdentity(values: JsonObject): Path | null {
-  const hasIamRole = listAnnotationKeys(values, 'serviceAccount').includes('eks.amazonaws.com/role-arn')
-  if (hasIamRole) return null
+  if (hasControlPlaneRole(values)) return null
   return (
     findS3BackupWithoutCredentials(values) ??
     findDatabaseLoginWithoutCredentials(values) ??

@@ -174,3 +174,19 @@ function encodeLogin(login: string): string {
 function percentEncode(text: string): string {
   return encodeURIComponent(text.replace(loneSurrogatePattern, ''))
 }
+
+export const isPostgresUrl = (text: string): boolean => /^postgres(?:ql)?:\/\//i.test(text)
+
+/** A password may contain `/`, `?` and `@` unencoded, but the @ in `/db?user=me@server` ends no login. */
+const postgresUrlPattern =
+  /^(?<scheme>\w+:\/\/)(?:(?![^@?]*\/[^@?]*\?\w+=)(?<login>.*@))?(?<address>[^?]*)(?:\?(?<query>.*))?$/s
+
+/** Removes the password of a PostgreSQL URL, from its login and from its query. */
+export function withoutPostgresPassword(url: string): string {
+  if (!isPostgresUrl(url)) return url
+  const { scheme = '', login = '', address = '', query } = postgresUrlPattern.exec(url)?.groups ?? {}
+  const loginPrefix = login === '' ? '' : `${splitLogin(login.slice(0, -1)).user}@`
+  const parameters = query?.split('&').filter((parameter) => !parameter.startsWith('password=')) ?? []
+  const querySuffix = parameters.length > 0 ? `?${parameters.join('&')}` : ''
+  return scheme + loginPrefix + address + querySuffix
+}

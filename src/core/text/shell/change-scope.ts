@@ -40,9 +40,10 @@ const harmlessVerbsByScope: Readonly<Record<Exclude<CommandChangeScope, 'cluster
     argocd: ['app get', 'app wait', 'cluster list', 'proj get'],
     etcdctl: ['endpoint', 'member list'],
     docker: ['info', 'logs', 'manifest inspect', 'ps'],
+    mysqladmin: ['ping'],
     systemctl: ['is-active', 'status'],
     ...allowAnyVerb(
-      'awk cat curl date df find grep journalctl ls nslookup openssl printf sed swapon tail uname vcluster-wizard',
+      'awk cat curl date df find grep journalctl ls nslookup openssl pg_isready printf sed swapon tail uname vcluster-wizard',
     ),
   },
   machine: {

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { describePlaceholders } from '../../../core/text/shell/placeholder-note.ts'
 import { listHostChecks, omitAlreadyCoveredChecks } from '../../../core/checks/host-checks.ts'
 import type { RenderedRelease } from '../../../core/cluster/changes/rendered-release.ts'
 import type { HostCheck } from '../../../core/cluster/needs/check.ts'
@@ -176,7 +177,7 @@ function buildCreateSecretBlocks({ requiredObject, help }: HostCheck): readonly 
   if (help?.kind !== 'preparation') return []
   return [
     runbookBlock.introduction(
-      t`If the Secret ${requiredObject.name} is missing, fill in its values and create it:`,
+      `${t`If the Secret ${requiredObject.name} is missing, create it.`} ${describePlaceholders(help.placeholders)}`.trim(),
     ),
     runbookBlock.titledCommand(t`Create the Secret`, wrapRawShellText(help.text, { changeScope: 'cluster' })),
   ]

@@ -106,7 +106,7 @@ export const s3Fields = [
   defineJobField({
     setting: 'secret',
     title: 'Credentials Secret',
-    help: 'Leave empty if the control plane has an IAM role.',
+    help: 'Has the access key. Leave empty only with an IAM role.',
     example: 'backup-keys',
     findValidationError: (text) =>
       isValidSetting('secret', text)

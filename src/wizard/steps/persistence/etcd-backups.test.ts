@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import oldJobs from '../../../core/chart/generators/backup-job-1.1.0.fixture.json' with { type: 'json' }
 import { separatePossibleSecrets } from '../../../core/cluster/secrets/safe-values/possible-secrets.ts'
+import { buildPrepareSteps } from '../../../core/exchange/installers/shared/host-steps.ts'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
 import {
   readBackupJobSettings,
@@ -193,4 +194,17 @@ describe('scheduled backups of deployed etcd', () => {
     const edited = typed(toS3, manifests, `${getDottedValue(toS3.overrides, manifests) as string}# hunter2\n`)
     expect(separatePossibleSecrets(edited).omittedSettings).toEqual([manifests])
   })
+})
+
+test('an own S3 server needs a login, which fails no pipeline, and Prepare names its words', () => {
+  const toOwnServer = fill(clicked(firstVisit(), 'etcd-backups: s3'), {
+    'Bucket URL': 's3://backups',
+    'S3 server': 'https://s3.corp.example',
+  })
+  const finding = viewOf(toOwnServer).findings.find(({ rule }) => rule === 'backup-login-missing')
+  expect(finding?.severity).toBe('info')
+
+  const config = fill(toOwnServer, { 'Credentials Secret': 'keys' })
+  const [step] = buildPrepareSteps({ config, manualHostChecks: viewOf(config).manualHostChecks }, 'posix')
+  expect(step?.note).toBe('Replace YOUR_KEY_ID and YOUR_KEY.')
 })

@@ -1,10 +1,19 @@
 import { t } from '../../../../i18n/index.ts'
-import { parseDataSource } from '../../../cluster/topology/data-source.ts'
+import { isPostgresUrl, parseDataSource } from '../../../cluster/topology/data-source.ts'
+import { resolveDistro } from '../../../cluster/topology/distro.ts'
+import { controlPlaneEnvPath } from '../../../cluster/topology/env-variables.ts'
+import {
+  buildRemovePasswordEdits,
+  defaultPostgresSecret,
+  readPostgresSecret,
+  withPostgresSecret,
+} from '../../../cluster/topology/postgres-login.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import { editValue, fix } from '../../engine/fixes.ts'
+import type { Fix, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 
 // These rules check how an external database, which stores the state of the virtual cluster, is operated: its
 // backups, its connections and its password. The "data source" is the connection string, and kine is the
@@ -24,6 +33,7 @@ const settingsWithPassword = {
   dataSource: 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full',
 }
 const settingsWithoutPassword = { dataSource: 'postgres://vc@db.example.com:5432/team_a?sslmode=verify-full' }
+const passwordFromSecret = { env: withPostgresSecret([], defaultPostgresSecret) }
 
 export const databaseOperationRules: readonly Rule[] = [
   {
@@ -91,6 +101,41 @@ export const databaseOperationRules: readonly Rule[] = [
     },
   },
   {
+    id: 'db-password-secret-unused',
+    severity: 'warning',
+    hiddenIfSeveralEnabled: 'backing-stores',
+    hidesSameSettingFindingsOf: ['db-plaintext-password'],
+    title: 'The Secret with the password is not used',
+    why: 'kine reads PGPASSWORD only if the connection string has no password. A colon after the user counts as an empty one.',
+    docs: ['jackc/pgx pgconn/config.go@v5.8.0'],
+    check(context) {
+      const secret = readPostgresSecret(read.list(context.values, controlPlaneEnvPath))
+      const edits = usesExternalDatabase(context) ? buildRemovePasswordEdits(context.values) : []
+      if (!secret || edits.length === 0) return []
+      return [
+        {
+          paths: [valuePaths.externalDataSource],
+          message: t`The password of the connection string wins over the Secret ${secret.name}, even if it is empty.`,
+          fix: fix.toConfirm(t`Remove the password`, ...edits),
+        },
+      ]
+    },
+    examples: {
+      bad: [
+        databaseExample(settingsWithPassword, passwordFromSecret),
+        databaseExample({ dataSource: 'postgres://vc:@db.example.com/team_a' }, passwordFromSecret),
+        databaseExample(
+          { dataSource: 'postgres://db.example.com/team_a?password=x&user=vc' },
+          passwordFromSecret,
+        ),
+      ],
+      good: [
+        databaseExample(settingsWithoutPassword, passwordFromSecret),
+        databaseExample(settingsWithPassword),
+      ],
+    },
+  },
+  {
     id: 'db-placeholder',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
@@ -121,7 +166,7 @@ export const databaseOperationRules: readonly Rule[] = [
     severity: 'warning',
     hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Database password in plain text',
-    why: 'The control plane logs the full kine command, and two Secrets on the host cluster contain the password too. A data source cannot reference a Secret: use a connector or an identity provider, or keep the values file out of Git and restrict access to the log.',
+    why: 'The control plane logs the full kine command, and two Secrets on the host cluster contain the password too. For PostgreSQL, the variable PGPASSWORD can take it from a Secret. That has run with kine, but not in the Pro image, whose start of kine is closed source. A connector or an identity provider needs no password either.',
     docs: [
       'loft-sh/vcluster issue 1755',
       'loft-sh/vcluster pkg/util/command/command.go@v0.36.1',
@@ -129,11 +174,22 @@ export const databaseOperationRules: readonly Rule[] = [
     ],
     check(context) {
       if (!hasPassword(context)) return []
-      const message = t`Anyone who can read this file or the log of the control plane can read the password. Keep the file out of Git, and restrict access to the log.`
-      return [{ paths: [valuePaths.externalDataSource], message }]
+      const paths = [valuePaths.externalDataSource]
+      const problem = t`Anyone who can read this file or the log of the control plane can read the password.`
+      if (!canReadPasswordFromSecret(context))
+        return [
+          { paths, message: `${problem} ${t`Keep the file out of Git, and restrict access to the log.`}` },
+        ]
+      const message = `${problem} ${t`Take it from a Secret through PGPASSWORD, or keep the file out of Git.`}`
+      // A running control plane must not depend on something that we have not tried in its image.
+      const isRunning = context.release.isUpgrade || context.runningCluster !== null
+      return [{ paths, message, ...(!isRunning && { fix: buildSecretFix(context) }) }]
     },
     examples: {
-      bad: [databaseExample(settingsWithPassword)],
+      bad: [
+        databaseExample(settingsWithPassword),
+        databaseExample({ dataSource: 'mysql://vc:s3cret@tcp(db:3306)/a' }),
+      ],
       good: [databaseExample(settingsWithoutPassword)],
     },
   },
@@ -150,6 +206,22 @@ export function readExternalDataSource(context: RuleContext): string {
 
 function hasPassword(context: RuleContext): boolean {
   return usesExternalDatabase(context) && parseDataSource(readExternalDataSource(context)).password !== ''
+}
+
+function canReadPasswordFromSecret(context: RuleContext): boolean {
+  return (
+    isPostgresUrl(readExternalDataSource(context)) &&
+    resolveDistro(context.values, context.chartMinor) === 'k8s'
+  )
+}
+
+function buildSecretFix({ values }: RuleContext): Fix {
+  const variables = read.list(values, controlPlaneEnvPath)
+  return fix.toConfirm(
+    t`Use the Secret ${defaultPostgresSecret.name}`,
+    ...buildRemovePasswordEdits(values),
+    editValue.set(controlPlaneEnvPath, withPostgresSecret(variables, defaultPostgresSecret)),
+  )
 }
 
 /** Builds an example with an external database. `statefulSet` has settings for the control plane. */

@@ -76,6 +76,7 @@ export const hostStorageRules: readonly Rule[] = [
       'storageclass-disk-type',
       'storageclass-newer-platform',
       'storageclass-not-builtin',
+      'storageclass-other-cloud',
       'storageclass-standard-ambiguous',
       'storageclass-unset',
     ],

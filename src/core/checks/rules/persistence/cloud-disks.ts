@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { listStorageClassSettings, type StorageClassSetting } from '../../../cluster/topology/volumes.ts'
-import type { StatedClusterFacts } from '../../../config.ts'
+import type { Platform, StatedClusterFacts } from '../../../config.ts'
 import { cloudDiskDrivers, hyperdiskBalanced, isDiskType, guessDiskType } from '../../../chart/facts/disks.ts'
 import { findUnmetKubeVersionForClass } from '../../../chart/facts/platform.ts'
 import {
@@ -10,6 +10,7 @@ import {
 } from '../../../cluster/needs/fitting-class.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
+import { findCloudOfClass } from '../../../chart/facts/storage-class-names.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import {
@@ -122,6 +123,30 @@ export const cloudDiskRules: readonly Rule[] = [
       ],
     },
   },
+  {
+    id: 'storageclass-other-cloud',
+    isSkippedIfPlatformChoosesStore: true,
+    severity: 'warning',
+    hidesSameSettingFindingsOf: ['storageclass-not-builtin'],
+    title: 'The storage class belongs to another cloud',
+    why: 'The volume stays Pending, unless you have created a class with this name.',
+    docs: ['https://kubernetes.io/docs/concepts/storage/storage-classes/'],
+    check: (context) =>
+      listStorageClassSettings(context).flatMap((setting) => checkCloudOfClass(context, setting)),
+    examples: {
+      bad: [
+        storageClassExample('dynamic-rwo', { platform: 'eks' }),
+        storageClassExample('gp3', gke),
+        storageClassExample('managed-csi', gke),
+        { ...storageClassExample('gp3', { platform: 'aks' }), release: { isUpgrade: true } },
+      ],
+      good: [
+        storageClassExample('premium-rwo', gke),
+        storageClassExample('default', gke),
+        storageClassExample('managed-csi', { platform: 'openshift' }),
+      ],
+    },
+  },
 ]
 
 function checkAzureDiskSize({ values }: RuleContext, setting: StorageClassSetting): readonly RawFinding[] {
@@ -221,4 +246,22 @@ function reportPersistentDisk(context: RuleContext, setting: StorageClassSetting
 
 function storageClassExample(storageClass: string, cluster: Partial<StatedClusterFacts>): RuleExample {
   return { ...ruleExample.volumeClaim({ storageClass }), cluster }
+}
+
+const cloudTitles: Readonly<Partial<Record<Platform, string>>> = { eks: 'EKS', gke: 'GKE', aks: 'AKS' }
+
+function checkCloudOfClass(context: RuleContext, setting: StorageClassSetting): readonly RawFinding[] {
+  const { className, path } = setting
+  const [hostCloud, classCloud] = [context.cluster.platform, findCloudOfClass(className)].map(
+    (platform) => platform && cloudTitles[platform],
+  )
+  if (!hostCloud || !classCloud || hostCloud === classCloud) return []
+  const mayHaveVolume = context.release.isUpgrade || context.runningCluster !== null
+  return [
+    {
+      paths: [path],
+      message: t`${className} belongs to ${classCloud}. On ${hostCloud}, the volume will stay Pending unless you have created such a class.`,
+      ...(!mayHaveVolume && buildBetterClassFixField(setting, context)),
+    },
+  ]
 }

@@ -30,7 +30,14 @@ export function judgeStoreDisk(context: StorageContext): StoreDisk | null {
     return { classSetting, speed: 'unsuitable', description }
   }
   const description = t`The backing store needs SSDs, and the speed of ${name} is not known.`
-  return { classSetting, speed: 'unknown', description }
+  const isReplicatedTwice = storageKind === 'net-block' && countEtcdMembers(context) > 1
+  if (!isReplicatedTwice) return { classSetting, speed: 'unknown', description }
+  const advice = t`etcd replicates its data itself, so a class with one copy is enough.`
+  return { classSetting, speed: 'unknown', description: `${description} ${advice}` }
+}
+
+function countEtcdMembers({ topology }: StorageContext): number {
+  return topology.store === 'embedded-etcd' ? topology.controlPlaneReplicas : topology.etcdReplicas
 }
 
 export function holdsStore({ topology }: StorageContext, { claimSettings }: StorageClassSetting): boolean {

@@ -1,5 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { HostCheck } from '../../../checks/host-checks.ts'
+import { describePlaceholders } from '../../../text/shell/placeholder-note.ts'
 import type { Platform } from '../../../config.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import {
@@ -136,8 +137,9 @@ function buildCommandsRemedy(help: HostCheckHelp, objectName: string, shell: She
 }
 
 /** Offers commands that the user must always run before the installation. */
-function buildPreparationRemedy({ label, text: commands }: HostCheckHelp, shell: Shell): Remedy {
-  return { title: label, alternatives: [{ note: '', script: buildShellScript(commands, shell) }] }
+function buildPreparationRemedy(help: HostCheckHelp, shell: Shell): Remedy {
+  const script = buildShellScript(help.text, shell)
+  return { title: help.label, alternatives: [{ note: describePlaceholders(help.placeholders), script }] }
 }
 
 /**

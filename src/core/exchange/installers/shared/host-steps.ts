@@ -10,6 +10,7 @@ import {
   buildContextRow,
 } from './check-host.ts'
 import { type InstallStep, createInstallStep } from './install-step.ts'
+import { describePlaceholders } from '../../../text/shell/placeholder-note.ts'
 import { isCheckConfirmed } from '../../../cluster/assumptions/confirm.ts'
 
 // The first two steps of an installation: checking the host cluster, and creating the objects that must exist
@@ -134,7 +135,7 @@ export function buildPrepareSteps(requirements: HostRequirements, shell: Shell):
     else createCommands.push(createCommand)
   }
   const mustUserCreateObjects = verifyCommands.length > 0
-  const notes = explainPreparationScript(createCommands.join('\n'))
+  const notes = explainPreparations(openChecks)
   if (mustUserCreateObjects) notes.push(t`Create your own objects in the namespace before you install.`)
 
   const step = { id: 'prepare', title: t`Prepare`, note: notes.join(' ') }
@@ -143,36 +144,15 @@ export function buildPrepareSteps(requirements: HostRequirements, shell: Shell):
   return [createInstallStep({ ...step, checklist }, [...createCommands, ...verifyCommands], shell)]
 }
 
-/** These patterns match the placeholders `USER` and `PASSWORD` as whole words. */
-const userPlaceholderPattern = /\bUSER\b/
-const passwordPlaceholderPattern = /\bPASSWORD\b/
-
-/** Says where to run the script, and how to replace the words in capitals that stand for secret values. */
-function explainPreparationScript(script: string): string[] {
-  const notes: string[] = []
-  const copiesImages = script.includes('docker buildx')
+/** Says where to run the commands, and which of their words to replace. */
+function explainPreparations(checks: readonly HostCheck[]): string[] {
+  const placeholders = checks.flatMap(({ help }) => help?.placeholders ?? [])
+  const notes = placeholders.length > 0 ? [describePlaceholders(placeholders)] : []
+  const copiesImages = checks.some(({ requiredObject }) => requiredObject.kind === 'Registry')
   if (copiesImages) {
-    notes.push(
+    notes.unshift(
       t`Run this on a machine that can reach both the internet and your registry, after “docker login” and “helm registry login”.`,
     )
-  }
-  if (passwordPlaceholderPattern.test(script)) {
-    const hasUserPlaceholder = userPlaceholderPattern.test(script)
-    notes.push(
-      hasUserPlaceholder
-        ? t`Replace USER and PASSWORD.`
-        : t`Replace each PASSWORD with the value of its key.`,
-    )
-  }
-  const hasWholeValuePlaceholder = script.includes('=WHOLE_')
-  if (hasWholeValuePlaceholder) {
-    notes.push(
-      t`Replace each word that starts with WHOLE_ with the whole value of the variable, not only its password.`,
-    )
-  }
-  const hasUrlLoginPlaceholder = script.includes('PERCENT_ENCODED_')
-  if (hasUrlLoginPlaceholder) {
-    notes.push(t`Fill in each PERCENT_ENCODED_ login as it would be written in a URL: @ becomes %40.`)
   }
   return notes
 }
