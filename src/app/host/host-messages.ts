@@ -54,7 +54,7 @@ export const manualFactMessages = {
   notSure: () => t`Not sure`,
   notKnown: () => t`Not known`,
   facts: {
-    platform: () => ({ title: t`Platform`, help: t`Platforms have different storage classes.` }),
+    platform: () => ({ title: t`Runs on`, help: t`Decides which storage classes to expect.` }),
     nodes: () => ({ title: t`Nodes`, help: t`How many can run these pods?` }),
     zones: () => ({ title: t`Zones`, help: t`Only zones in the label topology.kubernetes.io/zone count.` }),
     kubeVersion: () => ({ title: t`Kubernetes version`, help: t`"kubectl version" shows it.` }),

@@ -51,7 +51,7 @@ test('the questions of rules are answered here', async () => {
   expect(page.config().confirmedChecks).toEqual(['unsure/licence'])
   expect(question.textContent).not.toMatch(/connected/)
   await page.user.selectOptions(dialog().getByRole('combobox', { name: 'Licence' }), 'Free tier')
-  await page.user.selectOptions(dialog().getByRole('combobox', { name: 'Platform' }), 'Talos')
+  await page.user.selectOptions(dialog().getByRole('combobox', { name: 'Runs on' }), 'Talos')
   await page.user.type(dialog().getByRole('textbox', { name: 'Zones' }), '3')
   await page.user.type(dialog().getByRole('combobox', { name: 'Kubernetes version' }), '1.35')
   expect(page.config().cluster).toMatchObject({
@@ -171,7 +171,7 @@ const printNode = (version: string) =>
 test('nodes of another platform are a warning, and a changed class is named with its reason', async () => {
   const page = await openPage({ config: firstVisit() })
   await open(page)
-  await page.user.selectOptions(dialog().getByRole('combobox', { name: 'Platform' }), 'gke')
+  await page.user.selectOptions(dialog().getByRole('combobox', { name: 'Runs on' }), 'gke')
   await page.user.type(dialog().getByRole('textbox', { name: 'Nodes' }), '3')
   await paste(page, printNode('v1.36.1-eks-abc'))
   await waitFor(() =>

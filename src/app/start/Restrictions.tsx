@@ -1,11 +1,12 @@
 import { useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import checkStyles from '../../ui/CheckList.module.css'
+import { listActiveOptions } from '../../wizard/steps/start/active-options.ts'
 import { allPresetOptions } from '../../wizard/steps/start/presets.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { ConfigBoundTextRow } from '../base/form/TextRow.tsx'
 import { dispatchAnswer } from '../base/state/dispatch.ts'
-import { useWizard } from '../base/state/store.ts'
+import { useDeepEqualSelector } from '../base/state/store.ts'
 import { HttpProxy } from './HttpProxy.tsx'
 import { messages } from './messages.ts'
 import styles from './Options.module.css'
@@ -15,8 +16,7 @@ import styles from './Options.module.css'
  * operation, and an HTTP proxy. They can be combined with any starting point.
  */
 export default function Restrictions(): React.JSX.Element {
-  const config = useWizard((state) => state.config)
-  const checkedOptionIds = config.start.presetOptions
+  const checkedOptionIds = useDeepEqualSelector((state) => listActiveOptions(state).map(({ id }) => id))
   // The Isolation step has replaced the option `untrusted`. It is listed only if it was already checked when
   // this section opened, for example in an old saved configuration, so that the user can uncheck it.
   const [wasUntrustedInitiallyChecked] = useState(checkedOptionIds.includes('untrusted'))

@@ -1,8 +1,10 @@
-import { type Config, resolveDeploymentMode, type Json } from '../../core/index.ts'
+import { useEffect, useState } from 'react'
+import { getAtPath, resolveDeploymentMode, type Json } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
+import type { ConfigWithView } from '../../wizard/form/step.ts'
 import { allPresetOptions, specialPresets } from '../../wizard/steps/start/presets.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { scrollAnchoringHandlers } from '../base/components/hold-place.ts'
@@ -19,7 +21,7 @@ import { setStartStepSectionOpen, useStartStepSectionOpen } from '../base/routin
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useRestoredConfigInfo } from '../base/state/restored-config.ts'
 import { useStepHeadingRef } from '../base/text/step-title.ts'
-import { useWizard } from '../base/state/store.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { useTeamFile } from '../base/state/team.ts'
 import { findRequiredStorageClass, describeWorkerNodes } from '../base/state/host-needs.ts'
 import { LazyDiagram } from '../diagram/LazyDiagram.tsx'
@@ -29,6 +31,7 @@ import { messages } from './messages.ts'
 import { PlatformQuestion } from './PlatformQuestion.tsx'
 import styles from './StartStep.module.css'
 import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
+import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
 
 // The first step for a new virtual cluster. It asks where the virtual cluster will run, which preset it uses,
@@ -86,7 +89,7 @@ export function StartStep(): React.JSX.Element {
           <PurposeField />
         </Panel>
       </fieldset>
-      {hasHostCluster && <RestrictionsSection config={config} />}
+      {hasHostCluster && <RestrictionsSection />}
       <LazyPart shouldHideInlineError>
         <StartStepFindings />
       </LazyPart>
@@ -154,11 +157,11 @@ function HostRequirements(): React.JSX.Element {
 }
 
 /** The collapsible section for restrictions such as offline operation. Its summary names those that apply. */
-function RestrictionsSection({ config: { start } }: { readonly config: Config }): React.JSX.Element {
+function RestrictionsSection(): React.JSX.Element {
   const isOpen = useOpenTabAndSections(({ openSectionIds }) => openSectionIds.has(restrictionsSectionId))
   const hasProxy = useWizard(({ config }) => hasProxyVariable(config.overrides['controlPlane']))
   // The config calls the restrictions "preset options".
-  const checkedRestrictions = allPresetOptions.filter(({ id }) => start.presetOptions.includes(id))
+  const checkedRestrictions = useActiveOptions()
   const restrictionTitles = translateTitles(checkedRestrictions)
   // A proxy is no preset option, but the section shows it as a restriction too.
   if (hasProxy) restrictionTitles.push(messages.proxy())
@@ -177,6 +180,25 @@ function RestrictionsSection({ config: { start } }: { readonly config: Config })
     </Panel>
   )
 }
+
+/** Only Restricted values need the code that judges their pods, which the first page lacks. */
+function useActiveOptions(): typeof allPresetOptions {
+  const isRestricted = useWizard(
+    ({ config }) => getAtPath(config.overrides, ['policies', 'podSecurityStandard']) === 'restricted',
+  )
+  const [listOptions, setListOptions] = useState(() => listStoredOptions)
+  useEffect(() => {
+    if (!isRestricted) return
+    void import('../../wizard/steps/start/active-options.ts').then(
+      ({ listActiveOptions }) => setListOptions(() => listActiveOptions),
+      reportLoadFailure,
+    )
+  }, [isRestricted])
+  return useDeepEqualSelector(listOptions)
+}
+
+const listStoredOptions = ({ config }: ConfigWithView): typeof allPresetOptions =>
+  allPresetOptions.filter(({ id }) => id !== 'rootless' && config.start.presetOptions.includes(id))
 
 /** Matches an environment variable for a proxy in JSON, such as `"name":"HTTPS_PROXY"`. */
 const proxyVariablePattern = /"name":"https?_proxy"/i

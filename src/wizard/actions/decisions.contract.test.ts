@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { applyPatch, type Config, defaultConfig } from '../../core/index.ts'
 import { getDottedValue, withDottedValue } from '../form/conditions.ts'
 import { podComponentPaths } from '../form/pod-components.ts'
+import { hasRequiredZoneRules } from '../steps/high-availability/zone-rules.ts'
 import { withDetectedPreset } from '../steps/start/detect-preset.ts'
 import { buildEditorChangePatch } from '../steps/start/open-file.ts'
 import { learn } from './hosts.fixture.ts'
@@ -108,4 +109,37 @@ test('a pasted platform replaces our label of a pool, but not a typed one', () =
 test('a typed class returns with its volume, although the facts have changed meanwhile', () => {
   const external = learn(clicked(typed(eks, classPath, 'gp3'), 'store: external-etcd'), 'three zones')
   expect(readClass(clicked(external, 'store: deployed-etcd'))).toBe('gp3')
+})
+
+function applyFix(config: Config, rule: string): Config {
+  const { fix } = fixesOf(config).find(({ finding }) => finding.rule === rule) ?? {}
+  if (!fix) throw new Error(`No fix for ${rule}`)
+  return acted(config, { type: 'fix', patch: fix.patch })
+}
+
+test('after the fix for a hard disk, the class follows the platform again; a typed one stays, with a warning', () => {
+  const gke = clicked(firstVisit(), 'platform: gke')
+  const fixed = applyFix(typed(gke, classPath, 'standard'), 'storageclass-hdd')
+  expect(readClass(clicked(fixed, 'platform: eks'))).toBe('gp3')
+  const retyped = clicked(typed(gke, classPath, 'dynamic-rwo'), 'platform: eks')
+  expect(readClass(retyped)).toBe('dynamic-rwo')
+  expect(readClass(applyFix(retyped, 'storageclass-other-cloud'))).toBe('gp3')
+})
+
+test('facts propose no required zone rule for one replica, in either order', () => {
+  for (const click of ['store: sqlite', 'failures: none']) {
+    const factsLast = learn(clicked(eks, click), 'three zones')
+    expect(hasRequiredZoneRules(factsLast.overrides)).toBe(false)
+    expect(hasRequiredZoneRules(clicked(factsLast, 'failures: one').overrides)).toBe(true)
+  }
+})
+
+test('typed replicas bring the zone answer back, but never set it aside or undo Off', () => {
+  const replicasPath = `${podComponentPaths.controlPlane}.highAvailability.replicas`
+  const on = clicked(eks, 'zone-failure: on')
+  const typedBack = typed(clicked(on, 'failures: none'), replicasPath, 3)
+  const typedOne = typed(on, replicasPath, 1)
+  const off = typed(clicked(typedOne, 'zone-failure: off'), replicasPath, 3)
+  const configs = [clicked(typedBack, 'failures: one'), typedOne, off]
+  expect(configs.map(({ overrides }) => hasRequiredZoneRules(overrides))).toEqual([true, true, false])
 })

@@ -29,9 +29,8 @@ import { changeAnswerWithRebase, buildSettingQuestion } from './rebase.ts'
 import { omitRemovedSettings } from '../../core/chart/releases/removed-settings.ts'
 import { explainImpossiblePreset } from '../steps/start/impossible-preset.ts'
 import { recordZoneDecisions } from '../steps/high-availability/zone-rules.ts'
-import { keepDecidedValues, listChangedPaths, recordDecisions } from './decisions.ts'
-import { nonRootSwitch } from '../steps/pods/non-root.ts'
-import { forgetPresetOption } from '../steps/start/switch-preset.ts'
+import { dropDecisions, keepDecidedValues, listChangedPaths, recordDecisions } from './decisions.ts'
+import { forgetUnmetOption } from '../steps/start/non-root-only.ts'
 
 // The entry point of the wizard's logic: `performAction` takes a config and a user action, and returns the
 // new config.
@@ -54,7 +53,9 @@ export { readSelectedAndOwnValuesAnswers } from '../steps/start/preset-guarantee
  */
 export function performAction(config: Config, action: Action, environment: ActionEnvironment): Config {
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
-  const newConfig = runActionHandler(config, action, patch, environment)
+  const handledConfig = runActionHandler(config, action, patch, environment)
+  // Forgetting an option rewrites the file's heading, which must not happen under the cursor.
+  const newConfig = patch.text === undefined ? forgetUnmetOption(handledConfig, environment) : handledConfig
   const fittedConfig = fitToChart(config, newConfig, action, patch)
   return settlePurpose(config, noteDecisions(config, fittedConfig, action, patch), action, patch)
 }
@@ -64,7 +65,11 @@ function noteDecisions(oldConfig: Config, newConfig: Config, action: Action, pat
   if (action.type === 'answer') return recordZoneDecisions(newConfig)
   const isTypedInEditor = action.type === 'edit-without-follow-ups' && !patch.start
   if (isTypedInEditor) return recordDecisions(newConfig, listChangedPaths(oldConfig, newConfig))
-  return recordDecisions(newConfig, listEditedPaths(oldConfig, patch.edits ?? []))
+  const editedPaths = listEditedPaths(oldConfig, patch.edits ?? [])
+  // The values of a fix are ours. One that differs from the proposal stays anyway, like any other edit.
+  return action.type === 'fix'
+    ? dropDecisions(newConfig, editedPaths)
+    : recordDecisions(newConfig, editedPaths)
 }
 
 /** An edit may repeat the present value, or write a whole map or one field of a list. */
@@ -220,9 +225,7 @@ function handleAnswer(config: Config, action: AnswerAction, environment: ActionE
   // 3. The answer changes, which is the normal case. This call works like `changeAnswer`, but also lets the
   //    user take an answer back without a trace. For example, turning A on, turning B on, and turning A off
   //    again gives the same values as turning on only B.
-  const newConfig = changeAnswerWithRebase(config, question, answer, environment)
-  const returnsToRoot = question.id === nonRootSwitch.questionId && answer === 'off'
-  return returnsToRoot ? forgetPresetOption(newConfig, 'rootless') : newConfig
+  return changeAnswerWithRebase(config, question, answer, environment)
 }
 
 /**

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { getAtPath } from '../../core/index.ts'
+import { switchDeploymentMode } from '../steps/start/start-questions.ts'
 import { describeSideEffects } from './side-effects.ts'
-import { clicked, firstVisit, inputOf, typed } from './wander.fixture.ts'
+import { clicked, environment, firstVisit, inputOf, typed } from './wander.fixture.ts'
 
 test('rules that the wizard wrote and updates are not called an entry of the user', () => {
   const before = clicked(firstVisit(), 'platform: eks', 'network-isolation: on', 'etcd-backups: s3')
@@ -31,4 +32,22 @@ test.each(['try-out', 'ha'])('a starting point says that it resets the 1Gi typed
   expect(
     describeThrowAway(typed(config, 'controlPlane.statefulSet.resources.requests.memory', '1Gi')),
   ).toContain('instead of 1Gi')
+})
+
+test('fields that have gone with their component or their step are not named', () => {
+  const answered = clicked(firstVisit(), 'platform: eks', 'dead-etcd-member: on', 'option.rootless: on')
+  const path = 'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.tolerations'
+  const before = typed(answered, path, [{ key: 'etcd', operator: 'Exists' }])
+  const describe = (questionId: string, stepId: string, config: typeof before) => {
+    const states = {
+      stateBefore: inputOf(before),
+      stateAfter: inputOf(config),
+      currentState: inputOf(config),
+    }
+    return describeSideEffects({ questionId, stepId, ...states })
+  }
+  const fieldWithStep = /” \(/
+  expect(describe('store', 'backing-store', clicked(before, 'store: sqlite'))).not.toMatch(fieldWithStep)
+  const inDocker = switchDeploymentMode(before, 'docker', environment)
+  expect(describe('preset', 'start', inDocker)).not.toMatch(fieldWithStep)
 })

@@ -13,12 +13,14 @@ import {
   listHostManifestTexts,
   readBackupJobSettings,
   type Path,
+  resolveDeploymentMode,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { getReplicasPath } from '../form/pod-components.ts'
 import type { FormState, QuestionEntry } from '../form/step.ts'
 import { formatQuantityWithSpace } from '../form/format-values.ts'
 import { setUps } from '../set-ups/index.ts'
+import { withoutOwnedValues } from '../set-ups/items.ts'
 import { describeBackingStore } from '../steps/backing-store/choice.ts'
 import { isDataClaimSetting } from '../steps/backing-store/with-store.ts'
 import { zoneSwitch } from '../steps/high-availability/zones.ts'
@@ -218,7 +220,7 @@ function describeOverwrittenFields(event: AnswerEvent): string | null {
     if (isSizedSetting(path) && readSize(stateBefore) !== null) continue
     // A value that came from the starting point is not the user's own.
     const wasEnteredByUser = oldValue !== undefined && differsFromStartingPoint(stateBefore.config, path)
-    const fieldName = wasEnteredByUser ? nameFieldOnOtherStep(path, stepId) : null
+    const fieldName = wasEnteredByUser ? nameFieldOnOtherStep(path, stepId, stateAfter) : null
     if (fieldName !== null && !isUpdateOfSetUp(event, path, oldValue ?? null)) fieldNames.add(fieldName)
   }
   if (fieldNames.size === 0) return null
@@ -242,9 +244,14 @@ function isUpdateOfSetUp({ stateBefore, stateAfter }: AnswerEvent, path: Path, o
     values !== undefined && isSameJson(getAtPath(values, path), getAtPath(config.overrides, path))
   const { overrides: oldValues, cluster: oldCluster } = stateBefore.config
   return setUps.some(
-    ({ updateAfterChange, adaptToPlatform }) =>
-      hasNewValue(updateAfterChange?.(stateBefore, withOldValue)) ||
-      hasNewValue(adaptToPlatform?.(oldValues, oldCluster.platform, config.cluster.platform)),
+    (setUp) =>
+      hasNewValue(setUp.updateAfterChange?.(stateBefore, withOldValue)) ||
+      hasNewValue(
+        setUp.precondition?.(config, stateAfter.view) === null
+          ? withoutOwnedValues(oldValues, setUp)
+          : undefined,
+      ) ||
+      hasNewValue(setUp.adaptToPlatform?.(oldValues, oldCluster.platform, config.cluster.platform)),
   )
 }
 
@@ -258,9 +265,10 @@ function isCoveredByOtherClause(questionId: string, path: Path): boolean {
 
 /**
  * Returns the quoted title of a setting's field, followed by the title of its step in parentheses. Returns
- * null unless the setting is edited only by fields, and only on steps other than `ownStepId`.
+ * null unless the setting is edited only by fields, and only on steps other than `ownStepId`. A field that
+ * has gone with its component gets no name either.
  */
-function nameFieldOnOtherStep(path: Path, ownStepId: string): string | null {
+function nameFieldOnOtherStep(path: Path, ownStepId: string, { config, view }: FormState): string | null {
   const locations = findFormLocations(path)
   for (const { stepId, entry } of locations) {
     // An entry with a `path` is a field; the others are questions.
@@ -271,6 +279,8 @@ function nameFieldOnOtherStep(path: Path, ownStepId: string): string | null {
   if (!firstLocation?.entry) return null
   const fieldTitle = withComponentPrefix(translate(firstLocation.entry.title), path)
   const step = wizardStepOutlines.find(({ id }) => id === firstLocation.stepId)
+  const isStepGone = step?.needsHostCluster === true && resolveDeploymentMode(config) !== null
+  if (isStepGone || firstLocation.conditions.some((isShown) => isShown?.(config, view) === false)) return null
   return `“${fieldTitle}” (${translate(step?.title ?? '')})`
 }
 

@@ -4,6 +4,7 @@ import { setUps } from '../set-ups/index.ts'
 import { withoutOwnedValues } from '../set-ups/items.ts'
 import { mergeValuesThreeWay } from '../set-ups/merge.ts'
 import type { SetUp } from '../set-ups/set-up.ts'
+import { affectsZoneAnswer, keepZoneAnswer } from '../steps/high-availability/zone-rules.ts'
 import { listSavedAnswers, withSavedAnswers } from './saved-answers.ts'
 import { type ActionEnvironment, buildFormState } from './question-input.ts'
 
@@ -19,6 +20,8 @@ export function updateSetUps(oldConfig: Config, newConfig: Config, environment: 
   if (newConfig === oldConfig) return newConfig
   const oldState = buildFormState(oldConfig, environment)
   let state = buildFormState(newConfig, environment)
+  if (affectsZoneAnswer(oldState, state))
+    state = rebuildStateIfChanged(state, keepZoneAnswer(oldState, state), environment)
   for (const setUp of setUps) {
     const configAfterPrecondition = followPrecondition(setUp, oldState, state)
     state = rebuildStateIfChanged(state, configAfterPrecondition, environment)
@@ -84,7 +87,7 @@ function resumeSetUp(setUp: SetUp, config: Config): Config {
  * settings in the same store, under the made-up question ID that this function returns.
  */
 function getStorageId(setUp: SetUp): string {
-  return `requires.${setUp.question?.questionId}`
+  return `requires.${setUp.question?.questionId ?? setUp.id}`
 }
 
 function storeSuspendedValues(setUp: SetUp, config: Config, values: JsonObject): Config {

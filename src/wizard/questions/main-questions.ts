@@ -31,6 +31,7 @@ import {
   switchDeploymentMode,
   switchPlatform,
 } from '../steps/start/start-questions.ts'
+import { nonRootOnlyQuestion } from '../steps/start/non-root-only.ts'
 import { allPresets, allPresetOptions } from '../steps/start/presets.ts'
 import {
   readSelectedPresetAnswer,
@@ -119,6 +120,7 @@ const displayByPresetOption = {
   rootless: {
     paths: [`${podComponentPaths.controlPlane}.security`, `${podComponentPaths.etcd}.security`],
     dependsOnPaths: componentPaths,
+    when: [hasHostCluster],
     answers: listOnOffAnswers,
   },
   // The Isolation step has replaced this option. Old links and drafts may still have it turned on, so its
@@ -142,7 +144,7 @@ export const mainQuestions: readonly CompleteQuestion[] = [
       applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
     },
     step: 'start',
-    title: 'Platform',
+    title: 'Runs on',
     paths: [],
     when: [lacksHostCluster],
     answers: () => [
@@ -168,7 +170,7 @@ export const mainQuestions: readonly CompleteQuestion[] = [
     // Choosing a platform also switches from Standalone or Docker to a host cluster.
     behaviour: { ...platformQuestion, applyCombinedAnswer: switchPlatform },
     step: 'start',
-    title: 'Platform',
+    title: 'Runs on',
     paths: [],
     dependsOnPaths: componentPaths,
     when: [hasHostCluster],
@@ -181,7 +183,7 @@ export const mainQuestions: readonly CompleteQuestion[] = [
 
   ...allPresetOptions.map(({ id, title }) =>
     defineQuestion({
-      behaviour: buildOptionQuestion(`option.${id}`),
+      behaviour: id === 'rootless' ? nonRootOnlyQuestion : buildOptionQuestion(`option.${id}`),
       step: 'start',
       title,
       ...displayByPresetOption[id],

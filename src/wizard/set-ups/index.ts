@@ -8,6 +8,7 @@ import { auditLogSetUp } from '../steps/access/audit.ts'
 import { apiAccessSetUp } from '../steps/access/set-up.ts'
 import { oidcSetUp } from '../steps/access/sign-in.ts'
 import { etcdClientMountSetUp } from '../steps/backing-store/client-certificate.ts'
+import { postgresSecretSetUp } from '../steps/backing-store/postgres-secret.ts'
 import { fipsSetUp } from '../steps/distro/fips.ts'
 import { prometheusAlertsSetUp } from '../steps/high-availability/alerts.ts'
 import { disruptionBudgetsSetUp } from '../steps/high-availability/budgets.ts'
@@ -47,6 +48,7 @@ const hostSoftwareSetUp: SetUp = {
 export const setUps: readonly SetUp[] = [
   fipsSetUp,
   etcdClientMountSetUp,
+  postgresSecretSetUp,
   disruptionBudgetsSetUp,
   etcdBackupsSetUp,
   prometheusAlertsSetUp,

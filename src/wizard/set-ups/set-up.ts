@@ -40,6 +40,8 @@ export interface OwnedValues {
  * steps.
  */
 export interface SetUp extends OwnedValues, InstallContributions {
+  /** Names a set-up with a `precondition` but no question. Drafts store it. */
+  readonly id?: string
   /**
    * The question that turns the set-up on or off, or selects a variant such as backups to a volume or to S3.
    */

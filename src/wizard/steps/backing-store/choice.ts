@@ -17,7 +17,7 @@ import { patchAndRegeneratePreset } from '../start/regenerate-preset.ts'
 import { buildStartingPointInput } from '../start/write.ts'
 import { readStoreId, backingStores } from './stores.ts'
 import { withBackingStore } from './with-store.ts'
-import { keepZoneAnswer } from '../high-availability/zone-rules.ts'
+import { setZoneRulesAside } from '../high-availability/zone-rules.ts'
 
 // The question "Backing store": where the virtual cluster keeps its state. For a running virtual cluster,
 // switching from deployed to embedded etcd writes a migration.
@@ -32,7 +32,7 @@ export const backingStoreQuestion: Question = {
   id: 'store',
   read: ({ view }) => readStoreId(view.effectiveValues),
   applyAnswer: (state, store, charts) => {
-    const newConfig = keepZoneAnswer(state, switchStore(state.config, store as Store), charts)
+    const newConfig = setZoneRulesAside(switchStore(state.config, store as Store))
     // The new store is sized for one node failure, so scale it up if the user chose that two nodes may fail.
     const mustSurviveTwoFailures = store !== 'sqlite' && readCurrentFailuresAnswer(state) === 'two'
     return mustSurviveTwoFailures ? scaleToSurviveFailures(newConfig, 2, charts) : newConfig

@@ -2,6 +2,7 @@ import { hasEtcdPods, whenSettingIsTrue } from '../../form/conditions.ts'
 import { toRow } from '../../form/field.ts'
 import type { FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
+import { postgresSecretFields } from './postgres-secret.ts'
 import { readStoreId } from './stores.ts'
 
 // The form of the Backing store step: the table of stores, followed by one group of settings for each store.
@@ -193,9 +194,10 @@ export const backingStoreStep: Step = {
         {
           path: `${externalDatabasePath}.dataSource`,
           title: 'Connection string',
-          help: 'The password ends up in a Secret and in the pod log.',
+          help: 'A password here ends up in the file and in the pod log.',
           example: 'postgres://vcluster:CHANGE_ME@postgres.db.svc:5432/my_vcluster?sslmode=verify-full',
         },
+        ...postgresSecretFields,
         {
           path: `${externalDatabasePath}.connector`,
           title: 'Platform connector',

@@ -24,7 +24,7 @@ import {
   isFailureToleranceMissed,
 } from './failures.ts'
 import { scaleToSurviveFailures } from './scale-replicas.ts'
-import { keepZoneAnswer } from './zone-rules.ts'
+import { setZoneRulesAside } from './zone-rules.ts'
 
 // The question "How many nodes may fail?", and the texts that describe its current state. An answer sets the
 // backing store, the replicas, their anti-affinity and the disruption budgets.
@@ -56,10 +56,8 @@ export const nodeFailuresQuestion: Question = {
       environment,
     )
     const toleratedFailures = toFailureCount(answer)
-    const scaledConfig = keepZoneAnswer(
-      state,
+    const scaledConfig = setZoneRulesAside(
       scaleToSurviveFailures(configWithStore, toleratedFailures, environment),
-      environment,
     )
     if (toleratedFailures === 0)
       return applyPatch(scaledConfig, { overrides: withoutDisruptionBudgets(scaledConfig.overrides) })

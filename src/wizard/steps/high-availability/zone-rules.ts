@@ -13,15 +13,14 @@ import {
   setAtPath,
 } from '../../../core/index.ts'
 import { isDecided, recordDecisions } from '../../actions/decisions.ts'
-import { type ActionEnvironment, buildFormState } from '../../actions/question-input.ts'
 import { listSavedAnswers, readNote, withNote } from '../../actions/saved-answers.ts'
-import { podComponentPaths, type PodComponentId } from '../../form/pod-components.ts'
+import { getReplicasPath, podComponentPaths, type PodComponentId } from '../../form/pod-components.ts'
 import type { ConfigWithView, FormState } from '../../form/step.ts'
 import { hasExactlyKeys, spreadRequired } from '../scheduling/spread-answers.ts'
 import { getDnsPodLabels, topologyKeys, updateConstraints } from '../scheduling/topology-spread.ts'
 import { parseValuesOrEmpty } from '../start/starting-point-diff.ts'
 import { syncsWorkloadsToHost } from '../../form/field.ts'
-import { hasDnsPods } from '../../form/conditions.ts'
+import { getDottedValue, hasDnsPods } from '../../form/conditions.ts'
 
 // Reads and writes our "zone rules": the topology spread constraints over zones, exactly as a starting point,
 // the zone switch or Scheduling writes them. Any other rule is hand-written.
@@ -143,7 +142,7 @@ export function resetZoneRules(overrides: JsonObject, baseline: JsonObject): Jso
 
 /** Says for each component whether the user wants zones required. It lacks those that follow the facts. */
 function readZoneAnswer({ config, view: { topology } }: FormState): JsonObject {
-  const isSetAside = topology.controlPlaneReplicas <= 1 && !hasRequiredZoneRules(config.overrides)
+  const isSetAside = hasOneReplica(config) && !hasRequiredZoneRules(config.overrides)
   if (isSetAside) return readNote(config, 'zone-answer')
   const entries = components.flatMap((component) => {
     // A new etcd follows the control plane.
@@ -155,15 +154,41 @@ function readZoneAnswer({ config, view: { topology } }: FormState): JsonObject {
   return Object.fromEntries(entries)
 }
 
+const hasOneReplica = ({ overrides }: Config): boolean =>
+  !(Number(getDottedValue(overrides, getReplicasPath('controlPlane'))) > 1)
+
 /**
- * Carries the answer about zones over to another store, number of replicas or starting point. One replica
- * cannot use it, so the rules become preferred until there are several again.
+ * One replica cannot use required zone rules, so an answer that leaves one makes them preferred. A typed
+ * number does not, because a field is 1 or empty on the way to another number.
  */
-export function keepZoneAnswer(before: FormState, config: Config, environment: ActionEnvironment): Config {
+export function setZoneRulesAside(config: Config): Config {
+  return hasOneReplica(config) ? applyPatch(config, { overrides: preferZones(config.overrides) }) : config
+}
+
+/** For one replica, makes the rules preferred that only new facts have made required. */
+export function declineProposedZones(before: Config, after: Config): Config {
+  if (!hasOneReplica(after)) return after
+  const proposed = components.filter(
+    (component) => requiresZones(after.overrides, component) && !requiresZones(before.overrides, component),
+  )
+  return applyPatch(after, { overrides: preferZones(after.overrides, proposed) })
+}
+
+/** Checks whether a change adds or removes pods to which the answer about zones applies. */
+export function affectsZoneAnswer(before: FormState, after: FormState): boolean {
+  const hasNewStore = before.view.topology.store !== after.view.topology.store
+  return hasNewStore || hasOneReplica(before.config) !== hasOneReplica(after.config)
+}
+
+/**
+ * Carries the answer about zones over to another store, number of replicas or starting point. While the
+ * values cannot show it, a note does.
+ */
+export function keepZoneAnswer(before: FormState, after: FormState): Config {
   const answer = readZoneAnswer(before)
-  const after = buildFormState(config, environment)
-  if (after.view.topology.controlPlaneReplicas <= 1)
-    return applyPatch(withNote(config, 'zone-answer', answer), { overrides: preferZones(config.overrides) })
+  const { config } = after
+  if (hasOneReplica(config))
+    return withNote(config, 'zone-answer', hasRequiredZoneRules(config.overrides) ? {} : answer)
 
   const declined = components.filter(
     (component) => answer[component] === false && requiresZones(config.overrides, component),

@@ -89,7 +89,7 @@ export const hostPoliciesGroup: FieldGroup = {
       note: (config, view) =>
         joinSentences(
           syncsWorkloadsToHost(config, view) &&
-            t`Such a policy also rejects the container that sync.toHost.pods.rewriteHosts adds to tenants’ StatefulSets.`,
+            t`Such a policy also rejects the container that sync.toHost.pods.rewriteHosts adds to tenants’ StatefulSets. Ask for an exemption, or turn that setting off.`,
           describeGaps(readOnlyPolicy, { config, view }),
         ),
     },

@@ -61,7 +61,7 @@ const readCommonLabels = (values: JsonObject, paths: readonly string[]): JsonObj
 const labelsField: FieldEntry = {
   path: 'controlPlane.statefulSet.pods.labels',
   title: 'Labels on vCluster’s own pods',
-  help: 'Also on their workloads, and on the backup job.',
+  help: 'Also on their StatefulSets, Deployments and the backup job.',
   example: yamlExamples.labels,
   listMirroredPaths: (config, view) => listLabelPaths({ config, view }).slice(1),
   lens: {

@@ -17,7 +17,7 @@ import { setUps } from '../../set-ups/index.ts'
 import { getPresetBaseline, patchAndRegeneratePreset } from './regenerate-preset.ts'
 import { buildStartingPointInput } from './write.ts'
 import { keepDecidedValues, recordDecisions } from '../../actions/decisions.ts'
-import { recordZoneDecisions } from '../high-availability/zone-rules.ts'
+import { declineProposedZones, recordZoneDecisions } from '../high-availability/zone-rules.ts'
 import { keepLostFacts, readLastKnownFacts } from './known-facts.ts'
 
 // Adapts the values when the user changes a fact that they depend on: the name or namespace of the release,
@@ -74,7 +74,8 @@ export function applyPatchAndAdapt(
     ...factsPatch,
     aside: configWithNewFacts.aside,
   })
-  return rewriteAllValues(keepUserValues(configWithOldFacts, regeneratedConfig), (values) =>
+  const proposedConfig = declineProposedZones(configWithOldFacts, regeneratedConfig)
+  return rewriteAllValues(keepUserValues(configWithOldFacts, proposedConfig), (values) =>
     adaptToNewPlatform(renameInSelectors(values, oldName, newName) as JsonObject),
   )
 }

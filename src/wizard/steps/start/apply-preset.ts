@@ -8,7 +8,7 @@ import { withPreset } from './switch-preset.ts'
 import { generateStartingPointValues } from './write.ts'
 import { dropDecisions, keepDecidedValues, listChangedPaths } from '../../actions/decisions.ts'
 import { isDataClaimSetting } from '../backing-store/with-store.ts'
-import { keepZoneAnswer, resetZoneRules } from '../high-availability/zone-rules.ts'
+import { keepZoneAnswer, resetZoneRules, setZoneRulesAside } from '../high-availability/zone-rules.ts'
 import { getPresetBaseline } from './regenerate-preset.ts'
 
 // Applies a preset that the user has picked, and adapts the rest of the config to that preset.
@@ -37,6 +37,9 @@ export function applyPickedPreset(config: Config, presetId: string, environment:
     presetConfig,
     changedPaths.filter(isDataClaimSetting),
   )
-  const newConfig = keepZoneAnswer(buildFormState(config, environment), configWithClass, environment)
+  const newConfig = keepZoneAnswer(
+    buildFormState(config, environment),
+    buildFormState(setZoneRulesAside(configWithClass), environment),
+  )
   return dropDecisions(newConfig, listChangedPaths(configWithStore, newConfig))
 }

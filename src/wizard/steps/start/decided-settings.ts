@@ -1,4 +1,10 @@
-import { getAtPath, isPathPrefix, type JsonObject, type Path } from '../../../core/index.ts'
+import {
+  detectDeploymentModeFromValues,
+  getAtPath,
+  isPathPrefix,
+  type JsonObject,
+  type Path,
+} from '../../../core/index.ts'
 import { isSizedSetting } from '../high-availability/memory-sizes.ts'
 
 // When the user switches to other values, such as those of a preset or of a team, these new values "decide"
@@ -29,10 +35,18 @@ export function isDefiningSetting(path: Path): boolean {
   return findDefiningSection(path) !== undefined
 }
 
+/** Matches the security contexts and labels of vCluster's own pods, and the level that goes with them. */
+const podPolicyPattern =
+  /^controlPlane\.(?:(?:(?:backingStore\.etcd\.deploy\.)?statefulSet|coredns(?:\.deployment)?)\.(?:security|(?:pods\.)?labels)|distro\.\w+\.securityContext)\.|^policies\.podSecurityStandard$/
+
+/** Checks whether the controls for the policies of the host write a setting. */
+export const isPodPolicySetting = (path: Path): boolean => podPolicyPattern.test(path.join('.'))
+
 /**
- * Checks whether the new values decide a setting. They do so in three ways:
+ * Checks whether the new values decide a setting. They do so in four ways:
  * - They write the setting.
  * - It is a memory request or limit. These are reset together, also where the chart default applies.
+ * - It is for the policies of a host cluster, and they have none.
  * - They leave out its whole defining section, which means that they want the chart defaults there.
  *
  * For example, values without `privateNodes` decide every setting below that key. Values with `privateNodes`
@@ -41,6 +55,7 @@ export function isDefiningSetting(path: Path): boolean {
 export function isDecidedByNewValues(path: Path, newValues: JsonObject): boolean {
   const isWritten = getAtPath(newValues, path) !== undefined
   if (isWritten || isSizedSetting(path)) return true
+  if (isPodPolicySetting(path) && detectDeploymentModeFromValues(newValues)) return true
   const section = findDefiningSection(path)
   if (!section) return false
   const sectionPath = section.at(-1) === 'backingStore' ? getStoreSectionPath(path) : section

@@ -15,7 +15,7 @@ import {
   extractCompatibleUserValues,
   revertConflictingEdits,
 } from './conflicting-edits.ts'
-import { isDefiningSetting } from './decided-settings.ts'
+import { isDefiningSetting, isPodPolicySetting } from './decided-settings.ts'
 import { isDataClaimSetting } from '../backing-store/with-store.ts'
 import { getPresetBaseline, patchAndRegeneratePreset, updateTextForNewPreset } from './regenerate-preset.ts'
 import { parseValuesOrEmpty } from './starting-point-diff.ts'
@@ -102,8 +102,10 @@ function hasEditedDefiningSettings(config: Config): boolean {
   const presetStore = readStoreId(generateStartingPointValues(config.start, config))
   if (presetStore !== readStoreId(config.overrides)) return true
   const userChanges = diffValues(getPresetBaseline(config), config.overrides)
-  // The size and class of the volume claim do not count, because they carry over to any backing store.
-  return userChanges.some(({ path }) => isDefiningSetting(path) && !isDataClaimSetting(path))
+  // The size and class of the volume claim and the policies of the host carry over to any backing store.
+  return userChanges.some(
+    ({ path }) => isDefiningSetting(path) && !isDataClaimSetting(path) && !isPodPolicySetting(path),
+  )
 }
 
 /** Starts from the values of a team. They then belong to the user, and are never generated again. */
@@ -145,10 +147,4 @@ export function withPresetOption(config: Config, optionId: string, isSelected: b
     mayOverwrite: ({ after: optionValue }) => isSelected && optionValue !== undefined,
   })
   return applyPatch(regeneratedConfig, { overrides })
-}
-
-/** Clears an option that no longer holds, and leaves the values as they are. */
-export function forgetPresetOption(config: Config, optionId: string): Config {
-  if (!config.start.presetOptions.includes(optionId)) return config
-  return applyPatch(withPresetOption(config, optionId, false), { overrides: config.overrides })
 }
