@@ -492,13 +492,21 @@ export type Diagnosis =
       readonly kind: 'harmless'
       readonly answer: 'healthy'
       readonly because: readonly string[]
+      readonly notChecked?: UncheckedHealth
       readonly seen: readonly Sign[]
     }
   | (Partial<SymptomChoices> & {
       readonly kind: 'nothing'
       readonly answer: 'healthy'
       readonly because: readonly string[]
+      readonly notChecked?: UncheckedHealth
     })
+
+/** What a healthy text does not show, such as the nodes, and the command that does. */
+export interface UncheckedHealth {
+  readonly text: string
+  readonly command: string
+}
 
 /**
  * Finds the cause of an error in pods, events, log lines, or the output of Helm, Argo CD, Flux, vcluster or
