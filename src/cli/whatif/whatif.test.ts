@@ -3,7 +3,7 @@ import type { Io } from '../command.ts'
 import { run } from '../main.ts'
 
 /** Runs the command with a values file or standard input in memory. */
-async function whatif(
+async function runCommand(
   args: readonly string[],
   input = '',
 ): Promise<{ code: number; out: string; err: string }> {
@@ -23,8 +23,10 @@ async function whatif(
       written.err += text
     },
   }
-  return { code: await run(['whatif', ...args], io), ...written }
+  return { code: await run([...args], io), ...written }
 }
+
+const whatif = (args: readonly string[], input = '') => runCommand(['whatif', ...args], input)
 
 const threeOfEach = `controlPlane:
   statefulSet: { highAvailability: { replicas: 3 } }
@@ -44,7 +46,8 @@ describe('one values file', () => {
   })
 
   test('with deployed etcd, a dead node may restart a second pod, and drains lose a few requests', async () => {
-    const { out } = await whatif(['-f', 'x', '--nodes', '3'], threeOfEach)
+    const { out: highlyAvailable } = await runCommand(['init'])
+    const { out } = await whatif(['-f', 'x', '--nodes', '3'], highlyAvailable)
     expect(out).toMatch(/^Node .*:\n +API +.*a surviving control-plane pod may restart$/m)
     expect(out).toMatch(/^All nodes are upgraded in turn:\n +API +works, but a few requests may fail$/m)
     expect(out).toMatch(/drain.*:\n +API +works, but a few requests may fail$/m)

@@ -1,4 +1,4 @@
-import type { ShellOption } from './command.ts'
+type LogOption = readonly [name: string, value?: string]
 
 export interface LogSelection {
   /** By default, all containers are read, init containers too. */
@@ -13,8 +13,8 @@ export interface LogSelection {
  * Lists the options of every `kubectl logs` that we print. Without `--ignore-errors`, kubectl stops at the
  * first container that has no log: one that has not started, has no earlier run, or is on a dead node.
  */
-export function listLogOptions({ container, isPrevious, lineCount }: LogSelection): readonly ShellOption[] {
-  const options: ShellOption[] = [container === undefined ? ['--all-containers'] : ['--container', container]]
+export function listLogOptions({ container, isPrevious, lineCount }: LogSelection): readonly LogOption[] {
+  const options: LogOption[] = [container === undefined ? ['--all-containers'] : ['--container', container]]
   if (isPrevious) options.push(['--previous'])
   if (lineCount !== undefined) options.push(['--tail', String(lineCount)])
   return [...options, ['--ignore-errors']]
