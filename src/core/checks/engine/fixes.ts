@@ -113,3 +113,8 @@ export function toValidObjectName(name: string, prefix = 'vc-'): string {
   const startsWithLetter = /^[a-z]/.test(cleanName)
   return startsWithLetter ? cleanName : `${prefix}${cleanName}`.replace(/-+$/, '')
 }
+
+/** Some fixes suit only a new installation. A release counts as installed even without its running values. */
+export function isInstalled({ runningCluster, release }: RuleContext): boolean {
+  return runningCluster !== null || release.isUpgrade
+}

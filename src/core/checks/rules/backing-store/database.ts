@@ -12,7 +12,7 @@ import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { editValue, fix } from '../../engine/fixes.ts'
+import { editValue, fix, isInstalled } from '../../engine/fixes.ts'
 import type { Fix, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 
 // These rules check how an external database, which stores the state of the virtual cluster, is operated: its
@@ -182,8 +182,7 @@ export const databaseOperationRules: readonly Rule[] = [
         ]
       const message = `${problem} ${t`Take it from a Secret through PGPASSWORD, or keep the file out of Git.`}`
       // A running control plane must not depend on something that we have not tried in its image.
-      const isRunning = context.release.isUpgrade || context.runningCluster !== null
-      return [{ paths, message, ...(!isRunning && { fix: buildSecretFix(context) }) }]
+      return [{ paths, message, ...(!isInstalled(context) && { fix: buildSecretFix(context) }) }]
     },
     examples: {
       bad: [

@@ -9,6 +9,7 @@ import { adviseVersion, supportFactsDate } from '../../../chart/facts/support.ts
 import { isMinorAtLeast } from '../../../text/formats/minor.ts'
 import type { Json, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, setAtPath } from '../../../text/values/tree.ts'
+import { isInstalled } from '../../engine/fixes.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { buildUseChartFix } from './use-chart-fix.ts'
 
@@ -99,8 +100,7 @@ export function buildLaterSettingFinding(
 ): RawFinding {
   const finding = { paths: [versionRange.path], message: explainSettingOfOtherVersions(versionRange) }
   // An installed virtual cluster gets no fix, because it needs an upgrade plan.
-  const isInstalled = context.runningCluster !== null || context.release.isUpgrade
-  if (isInstalled) return finding
+  if (isInstalled(context)) return finding
   const version = chooseVersionWithSetting(context, versionRange)
   return { ...finding, fix: buildUseChartFix(version) }
 }

@@ -11,7 +11,9 @@ import {
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import { findCloudOfClass } from '../../../chart/facts/storage-class-names.ts'
+import { platformTitles } from '../../../cluster/host/platform-titles.ts'
 import { ruleExample } from '../../engine/example.ts'
+import { isInstalled } from '../../engine/fixes.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   formatUseOrCreateClassAdvice,
@@ -248,20 +250,18 @@ function storageClassExample(storageClass: string, cluster: Partial<StatedCluste
   return { ...ruleExample.volumeClaim({ storageClass }), cluster }
 }
 
-const cloudTitles: Readonly<Partial<Record<Platform, string>>> = { eks: 'EKS', gke: 'GKE', aks: 'AKS' }
+const clouds: readonly Platform[] = ['eks', 'gke', 'aks']
 
 function checkCloudOfClass(context: RuleContext, setting: StorageClassSetting): readonly RawFinding[] {
   const { className, path } = setting
-  const [hostCloud, classCloud] = [context.cluster.platform, findCloudOfClass(className)].map(
-    (platform) => platform && cloudTitles[platform],
-  )
+  const hostCloud = clouds.find((cloud) => cloud === context.cluster.platform)
+  const classCloud = findCloudOfClass(className)
   if (!hostCloud || !classCloud || hostCloud === classCloud) return []
-  const mayHaveVolume = context.release.isUpgrade || context.runningCluster !== null
   return [
     {
       paths: [path],
-      message: t`${className} belongs to ${classCloud}. On ${hostCloud}, the volume will stay Pending unless you have created such a class.`,
-      ...(!mayHaveVolume && buildBetterClassFixField(setting, context)),
+      message: t`${className} belongs to ${platformTitles[classCloud]}. On ${platformTitles[hostCloud]}, the volume will stay Pending unless you have created such a class.`,
+      ...(!isInstalled(context) && buildBetterClassFixField(setting, context)),
     },
   ]
 }

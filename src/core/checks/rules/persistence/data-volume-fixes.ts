@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { isStoreInsideControlPlane } from '../../../cluster/topology/data-location.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { buildSingleReplicaEdits, editValue, fix } from '../../engine/fixes.ts'
+import { buildSingleReplicaEdits, editValue, fix, isInstalled } from '../../engine/fixes.ts'
 import type { Fix, RuleContext } from '../../engine/rule.ts'
 
 // The fixes for a `dataVolume` that several pods would mount.
@@ -24,14 +24,9 @@ export function buildSingleReplicaFix(values: JsonObject): Fix {
  * A store outside the control plane writes nothing to the user's volume, so one replica alone would gain
  * nothing. Returns null if the data is already on the volume, or if a running cluster would lose its data.
  */
-export function buildSqliteOnVolumeFix({
-  topology,
-  values,
-  runningCluster,
-  release,
-}: RuleContext): Fix | null {
-  const isRunning = runningCluster !== null || release.isUpgrade
-  if (isRunning || isStoreInsideControlPlane(topology.store)) return null
+export function buildSqliteOnVolumeFix(context: RuleContext): Fix | null {
+  const { topology, values } = context
+  if (isInstalled(context) || isStoreInsideControlPlane(topology.store)) return null
   return fix.toConfirm(
     t`Use SQLite on this volume, with 1 replica`,
     editValue.unset(valuePaths.backingStore),
