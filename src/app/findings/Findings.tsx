@@ -5,6 +5,7 @@ import {
   formatPath,
   createYamlLocator,
   listActionableFindings,
+  listRequirementsToArrange,
   type Readiness,
   formatChartVersion,
   chartMinorsNewestFirst,
@@ -64,6 +65,7 @@ export default function Findings(): React.JSX.Element {
         </p>
       )}
       <SeverityGroup severity="error" allFindings={findings} yamlLocator={yamlLocator} />
+      {readiness.state === 'unchecked' && <UnmetRequirements title={readiness.title} />}
       <InvalidInputsOnOtherSteps />
       <ValuesToFillIn />
       <SeverityGroup severity="warning" allFindings={findings} yamlLocator={yamlLocator} />
@@ -84,8 +86,8 @@ function doesStatusRepeatHeading(readiness: Readiness, view: DerivedView): boole
   // If the page's URL has left out some values, the status says "Effect unknown". No heading says that.
   if (view.runningChanges?.hasMissingValues) return false
   // In the state `unfilled`, the status says "1 value to fill in" or "2 values to correct". The groups that
-  // list these values have the same headings.
-  return readiness.state === 'unfilled'
+  // list these values have the same headings, as has the group of unmet requirements.
+  return readiness.state === 'unfilled' || (readiness.state === 'unchecked' && readiness.tone === 'warning')
 }
 
 /**
@@ -190,6 +192,28 @@ function goToFinding(finding: Finding): void {
   // no input of its own, the step of the finding is opened.
   const wasInputOpened = tryOpenInputOutsideValues(finding)
   if (!wasInputOpened) navigate(findStepForFinding(finding, getWizardState()))
+}
+
+/** Names the requirements for the host cluster that the status counts as not met. */
+function UnmetRequirements({ title }: { readonly title: string }): React.JSX.Element | null {
+  const view = useWizard((state) => state.view)
+  const requirements = listRequirementsToArrange(view).filter(({ isMet }) => isMet === false)
+  if (requirements.length === 0) return null
+  return (
+    <Group title={title}>
+      <div className={styles['stack']}>
+        {requirements.map((requirement) => (
+          <FindingMessage
+            key={requirement.id}
+            severity="warning"
+            title={requirement.title}
+            message={messages.unmetRequirement()}
+            fixes={[{ title: messages.showRequirement(), onClick: () => openDialog({ name: 'host' }) }]}
+          />
+        ))}
+      </div>
+    </Group>
+  )
 }
 
 /** Lists the required values that only the user can supply. */

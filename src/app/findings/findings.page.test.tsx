@@ -1,5 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
-import { beforeAll, expect, test } from 'vitest'
+import { assert, beforeAll, expect, test } from 'vitest'
+import { parseKubectlOutput } from '../../core/cluster/host/index.ts'
+import { recordedOutput } from '../recorded-outputs.fixture.tsx'
 import { applyPatch, defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, type TestPage, clickWhenEnabled } from '../page.fixture.tsx'
 import { getWizardState } from '../base/state/store.ts'
@@ -144,4 +146,16 @@ test('links a finding to its line and field', async () => {
   await user.click(row.getByRole('button', { name: 'Go to High availability' }))
   const field = await screen.findByRole('spinbutton', { name: 'etcd members' })
   await waitFor(() => expect(document.activeElement).toBe(field))
+})
+
+test('each requirement that the status counts is named', async () => {
+  const result = parseKubectlOutput(recordedOutput('aks/host'))
+  assert(result.ok)
+  const secrets = { enabled: true, mappings: { byName: { 'elsewhere/login': 'default/login' } } }
+  const env = [{ name: 'A', valueFrom: { secretKeyRef: { name: 'a', key: 'a' } } }]
+  const overrides = { sync: { fromHost: { secrets } }, controlPlane: { statefulSet: { env } } }
+  await openPage({ at: 'findings', config: { ...defaultConfig, overrides, host: result.facts } })
+  const main = within(screen.getByRole('main'))
+  await main.findByRole('heading', { name: '1 host requirement not met' })
+  main.getByText('The Secret login exists in elsewhere')
 })

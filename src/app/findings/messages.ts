@@ -25,6 +25,8 @@ export const findingsPageMessages = {
     teamRuleCount === 0
       ? t`All rules for chart ${chartMinor} were checked.`
       : t`All rules for chart ${chartMinor} and ${teamRuleCount} of your team were checked.`,
+  unmetRequirement: () => t`This is required, but the pasted output shows that it is not so.`,
+  showRequirement: () => t`Show the requirements`,
   checkHostCluster: () => t`Check the host cluster`,
 }
 

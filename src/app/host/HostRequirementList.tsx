@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type DerivedView, isCheckConfirmed } from '../../core/index.ts'
+import { type DerivedView, isCheckConfirmed, isCreatedByInstall } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { Group, LabelledRow } from '../../ui/Group.tsx'
@@ -47,6 +47,12 @@ function RequirementRow({ requirement }: RequirementProps): React.JSX.Element {
   const needsAttention = isMet !== true
   const canOfferAddCommand = isMet === false && Boolean(requirement.help)
   const foundText = isAboutNodeSize(requirement) ? messages.largeEnough() : messages.found()
+  if (!isMet && isCreatedByInstall(requirement))
+    return (
+      <LabelledRow title={title}>
+        <StatusText tone="plain">{messages.createdByInstall()}</StatusText>
+      </LabelledRow>
+    )
   const toggleButton = (
     <Button variant="link" aria-expanded={areCommandsOpen} onClick={() => setCommandsOpen(!areCommandsOpen)}>
       {canOfferAddCommand ? messages.howToAdd() : messages.howToCheck()}

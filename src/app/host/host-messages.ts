@@ -72,6 +72,7 @@ export const hostRequirementMessages = {
   found: () => t`Found`,
   largeEnough: () => t`Large enough; other pods not counted`,
   missing: () => t`Missing`,
+  createdByInstall: () => t`Install creates it`,
   howToCheck: () => t`How to check it`,
   ifMissing: () => t`If it is missing:`,
   howToAdd: () => t`How to add it`,

@@ -5,7 +5,11 @@ import { defaultConfig, encodeLink } from '../../core/index.ts'
 import { listRecentDrafts } from '../base/state/drafts.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
 import { firstVisit } from '../../wizard/actions/wander.fixture.ts'
-import { forbiddenHostOutput, printNamespaceLimits } from '../../core/cluster/host/outputs.fixture.ts'
+import {
+  forbiddenHostOutput,
+  printNamespace,
+  printNamespaceLimits,
+} from '../../core/cluster/host/outputs.fixture.ts'
 
 const dialog = () => within(screen.getByRole('dialog', { name: 'Host cluster' }))
 
@@ -120,8 +124,9 @@ test('the administrator of one namespace gets a command, whose output finds its 
   const page = await openPage()
   await paste(page, forbiddenHostOutput)
   await dialog().findByRole('button', { name: /^Copy.*get resourcequotas/ })
-  await paste(page, printNamespaceLimits(defaultConfig.release.namespace))
-  await dialog().findByText(/^Not read \(forbidden\): nodes.*namespaces\.$/)
+  const { namespace } = defaultConfig.release
+  await paste(page, printNamespaceLimits(namespace) + printNamespace(namespace))
+  await dialog().findByText(/^Not read \(forbidden\): nodes.*classes\.$/)
   await dialog().findByText(/will not start|errors/)
   expect(dialog().queryByRole('button', { name: /^Copy.*get resourcequotas/ })).toBeNull()
 })

@@ -1,6 +1,7 @@
 import {
   type HostFacts,
-  hostListIds,
+  listKnownObjects,
+  objectListIds,
   type UnusedReason,
   parseKubectlOutput,
   explainMissingFacts,
@@ -32,5 +33,5 @@ function hasExpectedContent(facts: HostFacts, expectedContent: ExpectedKubectlCo
   // A list is null if the text does not contain it.
   if (expectedContent === 'virtual-clusters')
     return facts.virtualClusters !== null || Boolean(facts.readNamespaces)
-  return hostListIds.some((id) => id !== 'virtualClusters' && facts[id] !== null)
+  return objectListIds.some((id) => listKnownObjects(facts, id) !== null)
 }

@@ -8,7 +8,7 @@ import styles from './InstallSteps.module.css'
 import { describeNeedForBash } from '../base/export/ShellCommands.tsx'
 import { Prose } from '../../ui/Prose.tsx'
 import { addConfirmedCheck, removeConfirmedCheck, needsConfirmation } from '../base/form/confirmed-checks.ts'
-import { canHostFactsProve, isCheckConfirmed } from '../../core/index.ts'
+import { canHostFactsProve, isCheckConfirmed, isCreatedByInstall } from '../../core/index.ts'
 import { UnreadHostFacts } from '../base/components/UnreadHostFacts.tsx'
 import { isAboutNodeSize } from '../base/state/host-needs.ts'
 
@@ -19,6 +19,7 @@ import { isAboutNodeSize } from '../base/state/host-needs.ts'
 const textsByStatus = {
   each: () => t`for each cluster`,
   missing: () => t`missing`,
+  created: () => t`created by Prepare`,
   confirmed: () => t`confirmed`,
   found: () => t`found`,
   large: () => t`large enough`,
@@ -170,7 +171,7 @@ function getRequirementStatus(row: ChecklistRow, { view, config }: WizardState):
   // With several virtual clusters, such a requirement may be met in one namespace and not in another.
   if (row.isPerCluster) return 'each'
   const check = view.hostCheckResults.find(({ id }) => id === row.id)
-  if (check?.isMet === false) return 'missing'
+  if (check?.isMet === false) return isCreatedByInstall(check) ? 'created' : 'missing'
   if (check?.isMet) return isAboutNodeSize(check) ? 'large' : 'found'
   return isCheckConfirmed(config, row.id) ? 'confirmed' : 'open'
 }

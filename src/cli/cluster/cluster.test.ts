@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import { hostFactCommands } from '../../core/cluster/host/index.ts'
+import { printNamespace } from '../../core/cluster/host/outputs.fixture.ts'
 import { readCurrentContext } from '../system/current-context.ts'
 import { runProgram } from '../system/run-program.ts'
 import { tryRun } from '../try-run.fixture.ts'
@@ -159,4 +160,30 @@ test('the checks of a configuration are answered', async () => {
   const lint = await tryRun(['lint', 'values.yaml', '--cluster', 'facts.txt'], files)
   expect(lint.code).toBe(1)
   expect(lint.out).toContain('The host cluster has no storage class gp4. Use gp3.')
+})
+
+test('limits without a namespace are listed, and no rule uses them', async () => {
+  const files = {
+    'limits.txt':
+      'NAME   REQUEST     LIMIT   AGE\njobs   pods: 0/0           1d\n\nNAME              CREATED AT\nlimitrange/caps   2026-01-01\n',
+    'values.yaml': '{}',
+  }
+  const { out, err } = await tryRun(['cluster', 'limits.txt', '-o', 'json'], files)
+  expect(JSON.parse(out)).toMatchObject({
+    quotas: [{ namespace: '', name: 'jobs', hard: { pods: '0' } }],
+    limitRanges: [{ namespace: '', name: 'caps' }],
+  })
+  expect(err).toContain('Not used: output without a namespace (quotas, limit ranges)')
+  expect((await tryRun(['lint', 'values.yaml', '--cluster', 'limits.txt'], files)).code).toBe(0)
+})
+
+test.each([
+  printNamespace('shop', 'restricted'),
+  'NAME   STATUS   AGE   LABELS\nshop   Active   5s    a=b,pod-security.kubernetes.io/enforce=restricted\n',
+])('one namespace shows its Pod Security level, and no missing namespace: %#', async (output) => {
+  const files = { 'namespace.txt': output, 'values.yaml': '{}' }
+  const lint = ['lint', 'values.yaml', '--cluster', 'namespace.txt', '--namespace', 'shop']
+  expect((await tryRun(lint, files)).out).toContain('namespace-rejects-pods')
+  const { out } = await tryRun(['cluster', 'namespace.txt', '-o', 'json'], files)
+  expect(JSON.parse(out)).toMatchObject({ partial: ['namespaces'] })
 })

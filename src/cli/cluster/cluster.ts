@@ -8,7 +8,7 @@ import {
 } from '../../core/cluster/host/index.ts'
 import { type ExitCode, type Io, printUnredacted, type ProgramOutput } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
-import { describeFacts, formatUnreadFacts } from './describe-facts.ts'
+import { describeFacts, formatUnreadFacts, includeLookedUpObjects } from './describe-facts.ts'
 import { checkHostRequirements, formatHostCheckResults } from './cluster-checks.ts'
 import { readHostFactFiles, parseHostFacts, virtualClusterAdvice } from '../input/host-files.ts'
 import { toLogSafeJson, toLogSafeText } from '../safe-text.ts'
@@ -28,13 +28,14 @@ Usage: vcluster-wizard cluster                       print the two commands that
        vcluster-wizard cluster FILE ... -f VALUES    also check what these values need from the host cluster
 
 FILE contains the output of these commands. The usual tables of "kubectl get", its JSON and YAML, and "helm list" are read as
-well, but prove less. Several outputs can be in one file. Of several files, later ones update the kinds that they list.`
+well, but prove less. Several outputs can be in one file. Of several files, later ones update the kinds that they list.
+Output below a command with a name or a selector only adds and updates.`
 
 const details = `With --run, the format "kubectl" prints what kubectl printed, to save it for the option "cluster" of other commands.
 
 In the JSON output, a list is null if it was not read, and empty if nothing exists. "readNamespaces" names the namespaces of a
-list that was not read in all. With -f, "checks" contains true, false or null (not known) for each requirement:
-{"storageclass/gp3": true}.
+list that was not read in all, and "partial" the lists with objects that were only looked up, or have no namespace. With -f,
+"checks" contains true, false or null (not known) for each requirement: {"storageclass/gp3": true}.
 
 Exit codes: 0 success, 1 the text has no facts, or they are about a virtual cluster, 2 usage error.`
 
@@ -200,9 +201,10 @@ function explainUnusableFacts(
 }
 
 function formatJsonReport(facts: HostFacts, checkResults: readonly AnsweredCheck[] | null): string {
-  if (!checkResults) return `${toLogSafeJson(facts, 2)}\n`
+  const report = includeLookedUpObjects(facts)
+  if (!checkResults) return `${toLogSafeJson(report, 2)}\n`
   const resultsById = Object.fromEntries(checkResults.map(({ id, isMet }) => [id, isMet]))
-  return `${toLogSafeJson({ ...facts, checks: resultsById }, 2)}\n`
+  return `${toLogSafeJson({ ...report, checks: resultsById }, 2)}\n`
 }
 
 function formatTextReport(

@@ -6,6 +6,7 @@ import {
   type RunningVirtualCluster,
   listUsableHostNodes,
   hasAutomaticNodeProvisioning,
+  objectListIds,
   platformTitles,
 } from '../../core/cluster/host/index.ts'
 import { formatColumns, toPrintableLine } from '../safe-text.ts'
@@ -30,13 +31,29 @@ const stateTaints = ['unschedulable', 'unreachable', 'not-ready'].map((name) => 
 const kibibytesPattern = /^\d+Ki$/
 const kibibytesPerGibibyte = 1024 ** 2
 
+/** Reports show every object that was read, although rules use only complete lists. */
+export function includeLookedUpObjects({
+  lookedUp = {},
+  hasOnlySomeVirtualClusters,
+  ...facts
+}: HostFacts): HostFacts & { readonly partial?: readonly string[] } {
+  const ids = objectListIds.filter((id) => lookedUp[id])
+  const partial = [...ids, ...(hasOnlySomeVirtualClusters ? ['virtualClusters'] : [])]
+  return {
+    ...facts,
+    ...Object.fromEntries(ids.map((id) => [id, [lookedUp[id], facts[id] ?? []].flat()])),
+    ...(partial.length > 0 && { partial }),
+  }
+}
+
 /**
  * Formats all facts as tables and lists. A kind of object that was not read is null, and is only named at the
  * end.
  */
-export function describeFacts(facts: HostFacts, needed: NeededFacts): string {
+export function describeFacts(readFacts: HostFacts, needed: NeededFacts): string {
+  const facts = includeLookedUpObjects(readFacts)
   const { nodes, storageClasses, namespaces, quotas, limitRanges, virtualClusters } = facts
-  const summary = summarizeFacts(facts)
+  const summary = summarizeFacts(readFacts)
   const limitRangeNames = limitRanges?.map(({ namespace, name }) => `${namespace}/${name}`)
   const sections = [
     summary === '' ? '' : `${summary}\n`,
@@ -50,7 +67,7 @@ export function describeFacts(facts: HostFacts, needed: NeededFacts): string {
     formatTable(addNamespaces('Quotas', facts.readNamespaces?.quotas), quotas?.map(formatQuotaRow)),
     formatNames(addNamespaces('Limit ranges', facts.readNamespaces?.limitRanges), limitRangeNames),
     formatTable('Virtual clusters', virtualClusters?.map(formatVirtualClusterRow)),
-    formatUnreadFacts(facts, needed),
+    formatUnreadFacts(readFacts, needed),
   ]
   return sections.filter((section) => section !== '').join('\n')
 }
@@ -186,7 +203,7 @@ function describeUnreadyPods({ pods }: RunningVirtualCluster): string {
 /** Returns an empty text if everything was read and used. */
 export function formatUnreadFacts(facts: HostFacts, needed: NeededFacts): string {
   const { lines, offer } = describeUnreadFacts(facts, needed)
-  const offerLines = offer ? [offer.text, `  ${offer.command}`] : []
+  const offerLines = offer ? [offer.text, offer.command.replaceAll(/^/gm, '  ')] : []
   return [...lines.map(toPrintableLine), ...offerLines].map((line) => `${line}\n`).join('')
 }
 

@@ -132,11 +132,13 @@ function simulatePods(
 ): WhatifSuccess {
   const { effectiveValues } = deriveValuesOnly(config, loadedRelease.chart.catalog)
   const taintedNodeCount = options.tainted ?? (hostFacts ? countTaintedNodes(hostFacts) : null)
+  const namedNodes = new Set([options.drain, ...(options.nodeOff ?? [])])
+  const keepsRealNames = hostFacts?.nodes?.some(({ name }) => namedNodes.has(name)) ?? false
   // The user can let any node fail, so the model also needs the nodes without pods.
   const installation = buildInstallationModel(
     config,
     { manifests, effectiveValues, outage },
-    { shouldIncludeEmptyNodes: true, taintedNodeCount },
+    { shouldIncludeEmptyNodes: true, keepsRealNames, taintedNodeCount },
   )
   if (!installation) throw new UsageError('these values render no control plane')
   const failure = readNodeFailure(installation.nodes, options)

@@ -83,9 +83,9 @@ test.each<[string, ConfigPatch, Partial<Readiness>]>([
   ['answers without a read', { cluster: stated, confirmedChecks: ['storageclass'] }, { state: 'unchecked' }],
   ['a read without storage classes', { host: hostOf(nodes) }, { state: 'unchecked', title: 'No warnings' }],
   [
-    'a read without the namespace of a Secret',
+    'a read without the namespace that Install creates',
     { host: { ...hostOf(nodes, classes, fast), namespaces: [{ name: 'default' }] }, overrides: withSecret },
-    { state: 'unchecked', title: '1 host requirement not met', tone: 'warning' },
+    { state: 'unchecked', title: 'No warnings', tone: 'plain' },
   ],
   ['a read without node sizes', { host: hostOf(nodes, classes, fast) }, { state: 'unchecked' }],
   [

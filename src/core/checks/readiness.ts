@@ -5,6 +5,7 @@ import type { DerivedView } from '../derive-values.ts'
 import type { Finding } from './engine/rule.ts'
 import { isBeyondOurEngine } from '../text/go/helm-error.ts'
 import { isCheckConfirmed } from '../cluster/assumptions/confirm.ts'
+import { isCreatedByInstall } from '../cluster/needs/check.ts'
 import { isReadInNamespace, limitListIds } from '../cluster/topology/resources/read-namespaces.ts'
 
 // Sums up a configuration in a few words, such as "Ready" or "2 warnings", so that all parts of the page show
@@ -216,6 +217,12 @@ function summariseUnlicensedFeatures({ licenceFindings }: DerivedView): Readines
   }
 }
 
+/** Lists the requirements for the host cluster that the status counts. */
+export const listRequirementsToArrange = ({
+  hostCheckResults,
+}: DerivedView): DerivedView['hostCheckResults'] =>
+  hostCheckResults.filter((check) => !isCreatedByInstall(check))
+
 /**
  * Returns `ready` only if the output of kubectl shows that the host cluster fits. The user must confirm the
  * requirements that this output cannot show, such as a Secret.
@@ -227,7 +234,7 @@ function summariseHostChecks(view: DerivedView, config: Config): ReadinessSummar
   const hasFactsOfRealHost = config.host && !config.host.isVirtual
   if (!runsOnHostCluster || !hasFactsOfRealHost) return uncheckedSummary
 
-  const hostCheckResults = view.hostCheckResults
+  const hostCheckResults = listRequirementsToArrange(view)
   const unmetCount = hostCheckResults.filter(({ isMet }) => isMet === false).length
   if (unmetCount > 0) {
     const title =

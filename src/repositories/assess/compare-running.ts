@@ -76,8 +76,10 @@ async function compareWithHostFacts(
     // unused file says nothing about the cluster that runs under that name.
     if (isUnusedCopy(cluster, clustersInFiles)) return cluster
     const runningCluster = findRunningCluster(runningClusters, cluster)
-    if (!runningCluster)
-      return { ...cluster, runningHealth: null, driftDescription: t`in Git, but does not run` }
+    if (!runningCluster) {
+      const driftDescription = facts.hasOnlySomeVirtualClusters ? null : t`in Git, but does not run`
+      return { ...cluster, runningHealth: null, driftDescription }
+    }
 
     const { chart: runningVersion } = runningCluster
     const runningHealth = getCurrentHealth(runningCluster, facts)

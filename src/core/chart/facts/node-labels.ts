@@ -76,6 +76,16 @@ export const spotLabels: ReadonlyMap<string, string> = new Map(
   provisioners.flatMap((provisioner) => Object.entries(provisioner.spotLabels)),
 )
 
+/** The pool and spot labels that the answers of the form select by. */
+export const provisionerLabels: readonly string[] = [
+  ...provisioners.map(({ poolLabel }) => poolLabel),
+  ...spotLabels.keys(),
+]
+
+/** Such a pool has no node until a pod asks for it. */
+export const isOnDemandPoolLabel = (label: string): boolean =>
+  provisioners.some(({ poolLabel, autoModePlatform }) => autoModePlatform && poolLabel === label)
+
 /** Matches `kubernetes.io/os` and `kubernetes.io/arch`, also with the old prefix `beta.`. */
 const osOrArchLabelPattern = /^(?:beta\.)?kubernetes\.io\/(?:os|arch)$/
 

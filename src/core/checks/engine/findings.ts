@@ -1,3 +1,4 @@
+import { findPodSecurityLevel } from '../../cluster/host/host-cluster.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
 import { compareSeverity } from '../../cluster/topology/severity.ts'
 import { deriveTopology } from '../../cluster/topology/topology.ts'
@@ -146,7 +147,12 @@ function filterApplicableRules(candidateRules: readonly Rule[], input: RuleInput
 
 function hasRequiredHostFacts({ requiredHostFacts = [] }: Rule, input: RuleInput): boolean {
   const hostFacts = input.host
-  return requiredHostFacts.every((fact) => hostFacts !== undefined && hostFacts[fact] !== null)
+  return requiredHostFacts.every(
+    (fact) =>
+      (hostFacts !== undefined && hostFacts[fact] !== null) ||
+      // Rules read only the namespace of the release.
+      (fact === 'namespaces' && findPodSecurityLevel(hostFacts, input.release.namespace) !== undefined),
+  )
 }
 
 /**

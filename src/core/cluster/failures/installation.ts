@@ -25,7 +25,13 @@ import { isNodeAffinityTooLarge } from '../needs/label-requirements.ts'
 import { read } from '../../text/values/tree.ts'
 import type { InstallationOnHost } from './losses.ts'
 import type { SimulatedComponent, SimulatedWorkload } from './placement.ts'
-import { findAllowedNodes, capSimulatedReplicas, type HostModel, modelHostCluster } from './planned-host.ts'
+import {
+  findAllowedNodes,
+  capSimulatedReplicas,
+  type HostModel,
+  type HostModelOptions,
+  modelHostCluster,
+} from './planned-host.ts'
 import { findPersistentVolumeScope } from './volume-scope.ts'
 import { sumPodRequests } from '../footprint/footprint.ts'
 import type { Outage } from './outage.ts'
@@ -56,9 +62,7 @@ export interface InstallationModel extends InstallationOnHost, HostModel {
   readonly outage?: Outage | null | undefined
 }
 
-interface ModelOptions {
-  /** Nodes without pods are otherwise left out for speed. */
-  readonly shouldIncludeEmptyNodes?: boolean
+interface ModelOptions extends HostModelOptions {
   /**
    * The number of host nodes whose taints keep the pods of the virtual cluster off; null if unknown. These
    * nodes are not among the nodes of the model.
@@ -117,7 +121,7 @@ export function buildInstallationModel(
 
   // `cluster` is what the user has stated about the host cluster, and `host` is what was read from kubectl.
   const hostConfig = { cluster: config.cluster, host: config.host ?? null }
-  const hostModel = modelHostCluster(hostConfig, presentWorkloads, options.shouldIncludeEmptyNodes ?? false)
+  const hostModel = modelHostCluster(hostConfig, presentWorkloads, options)
   const context = {
     hostConfig,
     hostModel,

@@ -5,7 +5,7 @@ import {
   listUsableNodesIfCountsMatch,
   listUsableHostNodes,
 } from '../host/host-cluster.ts'
-import { findFittingNodes, hasContradictoryNodeRules } from '../needs/node-fit.ts'
+import { areSelectedNodesKnown, findFittingNodes, hasContradictoryNodeRules } from '../needs/node-fit.ts'
 import { findPinnedNodeName, readPlacementRules } from '../topology/scheduling/placement.ts'
 import type { Workload } from '../topology/workloads.ts'
 import type { PodConstraints, SchedulableNode } from './placement.ts'
@@ -36,14 +36,18 @@ const maxSimulatedReplicas = 100
 export const capSimulatedReplicas = (replicas: number): number =>
   Math.min(maxSimulatedReplicas, Math.max(0, Math.floor(replicas)))
 
-/**
- * Models the host cluster with its real nodes if possible, and otherwise with made-up nodes.
- * @param shouldListAllNodes if false, a large cluster gets only as many made-up nodes as the pods can use
- */
+export interface HostModelOptions {
+  /** A large cluster otherwise gets only as many made-up nodes as the pods can use. */
+  readonly shouldIncludeEmptyNodes?: boolean
+  /** Real nodes are otherwise numbered, unless the pods are known to select them. */
+  readonly keepsRealNames?: boolean
+}
+
+/** Models the host cluster with its real nodes if possible, and otherwise with made-up nodes. */
 export function modelHostCluster(
   hostKnowledge: HostKnowledge,
   workloads: readonly Workload[],
-  shouldListAllNodes = false,
+  { shouldIncludeEmptyNodes = false, keepsRealNames = false }: HostModelOptions = {},
 ): HostModel {
   const realNodes = listRealNodes(hostKnowledge, workloads)
   if (realNodes) {
@@ -55,9 +59,22 @@ export function modelHostCluster(
     const willGrow =
       hasAutomaticNodeProvisioning(hostKnowledge.host) &&
       (realNodes.length < maxReplicas || model.zones.length < neededZoneCount)
-    if (!willGrow) return assumeUnreadZones(hostKnowledge, realNodes, neededZoneCount) ?? model
+    if (!willGrow) {
+      const zonedModel = assumeUnreadZones(hostKnowledge, realNodes, neededZoneCount) ?? model
+      const { host } = hostKnowledge
+      const isSelectionKnown = workloads.every((workload) => host && areSelectedNodesKnown(host, workload))
+      return isSelectionKnown ? zonedModel : toStandIns(zonedModel, keepsRealNames)
+    }
   }
-  return modelMadeUpNodes(hostKnowledge, workloads, shouldListAllNodes)
+  return modelMadeUpNodes(hostKnowledge, workloads, shouldIncludeEmptyNodes)
+}
+
+/** If the pods may select other nodes, the real ones give only the largest possible number and their zones. */
+function toStandIns(model: HostModel, keepsRealNames: boolean): HostModel {
+  const nodes = model.nodes.map(({ name, zone }, index) =>
+    keepsRealNames ? { name, zone } : { name: String(index + 1), realName: name, zone },
+  )
+  return { ...model, nodes }
 }
 
 /**
@@ -71,7 +88,11 @@ export function findAllowedNodes(
 ): Pick<PodConstraints, 'allowedNodeNames'> {
   if (hasContradictoryNodeRules(workload)) return { allowedNodeNames: new Set() }
   // If we cannot tell which nodes fit, we assume that all do.
-  const fittingNames = listFittingNodeNames(hostKnowledge, workload) ?? nodes.map(({ name }) => name)
+  const realNames = listFittingNodeNames(hostKnowledge, workload)
+  const fittingRealNames = new Set(realNames)
+  const fittingNames = nodes
+    .filter(({ name, realName = name }) => !realNames || fittingRealNames.has(realName))
+    .map(({ name }) => name)
   // A workload that selects one node by name can use only one node. We take the first that fits, because the
   // model may have no node with the selected name.
   const isPinned = findPinnedNodeName(workload) !== null

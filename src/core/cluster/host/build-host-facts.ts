@@ -93,6 +93,7 @@ function toHostNode(node: ParsedHostObject<'Node'>): HostNode {
     isControlPlane: isHostControlPlaneNode(node),
     taints,
     ...(node.hasKarpenterLabel && { hasKarpenterLabel: true }),
+    labels: node.labels,
     roles,
     osImage,
     os,

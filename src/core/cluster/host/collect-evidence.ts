@@ -32,6 +32,8 @@ const alwaysPresentKinds = ['Node', 'PriorityClass', 'Namespace'] as const
 
 export class Evidence {
   readonly listings: Listing[] = []
+  /** The objects that a command picked out. They prove nothing about others of their kind. */
+  readonly lookedUpObjects = new Set<ParsedHostObject>()
   readonly claims: CompletenessClaim[] = []
   readonly forbiddenLists: DamagedRow[] = []
   readonly damagedRows: DamagedRow[] = []
@@ -41,6 +43,8 @@ export class Evidence {
 
   /** The commands whose output comes next. A kind has null if several of them ask for it. */
   readonly #commandsByKind = new Map<HostKind, GetCommand | null>()
+  /** For each kind, whether all of these commands that ask for it are look-ups. */
+  readonly #isLookUpByKind = new Map<HostKind, boolean>()
   #previousLineCommands: readonly GetCommand[] = []
   #commandClaims: CompletenessClaim[] = []
   #tableClaims: CompletenessClaim[] = []
@@ -66,10 +70,15 @@ export class Evidence {
   }
 
   #startCommands(commands: readonly GetCommand[]): void {
-    if (this.#previousLineCommands.length === 0 || commands.length === 0) this.#commandsByKind.clear()
+    if (this.#previousLineCommands.length === 0 || commands.length === 0) {
+      this.#commandsByKind.clear()
+      this.#isLookUpByKind.clear()
+    }
     for (const command of commands) {
-      for (const kind of command.kinds)
+      for (const kind of command.kinds) {
         this.#commandsByKind.set(kind, this.#commandsByKind.has(kind) ? null : command)
+        this.#isLookUpByKind.set(kind, command.isLookUp && this.#isLookUpByKind.get(kind) !== false)
+      }
     }
     this.#commandClaims = []
     this.#tableClaims = []
@@ -126,13 +135,23 @@ export class Evidence {
     if (unusedReason === 'damaged' || unusedReason === 'no-rows') this.#voidOpenClaims()
     for (const row of damagedRows) this.#addDamagedRow(row, 'damaged')
 
-    const objects = listing.objects.flatMap((object) => this.#placeInNamespace(object) ?? [])
+    const objects = listing.objects.map((object) => this.#placeInNamespace(object))
+    for (const object of objects) {
+      if (object.kind !== 'Release' && this.#isLookUp(listing, object.kind)) this.lookedUpObjects.add(object)
+    }
     this.listings.push({ ...listing, objects })
     // A second table of the same kind is the output of a command that was not pasted.
     for (const { kind } of objects) if (kind !== 'Release') this.#commandsByKind.delete(kind)
   }
 
-  #listTableClaims({ wizardTable, objects, provenNamespace, isClusterWide }: Listing): CompletenessClaim[] {
+  #isLookUp({ wizardTable, isOfOneObject }: Listing, kind: HostKind): boolean {
+    // Our own tables are listings, although one of them has a selector.
+    if (wizardTable && wizardTable !== 'namespace') return false
+    return isOfOneObject === true || this.#isLookUpByKind.get(kind) === true
+  }
+
+  #listTableClaims(listing: Listing): CompletenessClaim[] {
+    const { wizardTable, objects, provenNamespace, isClusterWide } = listing
     const hasKind = (kind: HostKind): boolean => objects.some((object) => object.kind === kind)
     if (wizardTable === 'virtualClusters')
       return [
@@ -149,11 +168,12 @@ export class Evidence {
     if (provenNamespace && !isClusterWide) return [{ kinds: limitKinds, namespace: provenNamespace }]
     return limitKinds
       .filter((kind) => isClusterWide && hasKind(kind) && !this.#commandsByKind.get(kind)?.isFiltered)
+      .filter((kind) => !this.#isLookUp(listing, kind))
       .map((kind) => ({ kinds: [kind], namespace: this.#findNamespace(kind) }))
   }
 
-  /** Returns null for a quota or LimitRange whose namespace is not known. */
-  #placeInNamespace(object: ParsedHostObject): ParsedHostObject | null {
+  /** The namespace stays empty if it is not known. */
+  #placeInNamespace(object: ParsedHostObject): ParsedHostObject {
     const { kind } = object
     if (object.namespace !== '' || kind === 'Release') return object
     const namespace = this.#findNamespace(kind)
@@ -161,7 +181,7 @@ export class Evidence {
     if (!isLimitKind(kind)) return object
     this.hasKnownTable = true
     this.#noteUnused('no-namespace', kind)
-    return null
+    return object
   }
 
   #findNamespace(kind: HostKind): string | null {

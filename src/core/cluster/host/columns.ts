@@ -1,5 +1,16 @@
+import { provisionerLabels } from '../../chart/facts/node-labels.ts'
+
 // The wizard learns about the host cluster from two `kubectl get -o custom-columns` commands whose output the
 // user pastes. These tables define their columns, both for printing the commands and for parsing the output.
+
+/** The titles are those of `kubectl get --label-columns`, so that both outputs are read alike. */
+export const labelsByColumnTitle: ReadonlyMap<string, string> = new Map(
+  provisionerLabels.map((key) => [key.replace(/.*\//, '').toUpperCase(), key]),
+)
+
+const labelColumns: Readonly<Record<string, string>> = Object.fromEntries(
+  [...labelsByColumnTitle].map(([title, key]) => [title, `.metadata.labels.${key.replaceAll('.', '\\.')}`]),
+)
 
 /** The columns of the command that describes the host cluster, each with its JSONPath. */
 export const hostColumns = {
@@ -16,7 +27,7 @@ export const hostColumns = {
   MEMORY: '.status.allocatable.memory',
   TAINTS: '.spec.taints[*].key',
   EFFECTS: '.spec.taints[*].effect',
-  NODEPOOL: String.raw`.metadata.labels.karpenter\.sh/nodepool`,
+  ...labelColumns,
   KARPENTER: String.raw`.metadata.labels.karpenter\.sh/controller`,
   DEFAULT: String.raw`.metadata.annotations.storageclass\.kubernetes\.io/is-default-class`,
   PROVISIONER: '.provisioner',
@@ -65,14 +76,15 @@ export const virtualClusterKindsArgument = 'statefulsets,deployments,pods,persis
  * Outputs of earlier releases lack these columns. Add each new column here, and never as the last one of its
  * table, which shows that the lines are complete.
  */
-const optionalColumns = new Set(['NODEPOOL', 'KARPENTER', 'SCOPES', 'SELECTOR'])
+const optionalColumns = new Set([...labelsByColumnTitle.keys(), 'KARPENTER', 'SCOPES', 'SELECTOR'])
 
-const { KIND, NAMESPACE, NAME, QUOTA, USED, SCOPES, SELECTOR, LIMITS } = hostColumns
+const { KIND, NAMESPACE, NAME, ENFORCE, QUOTA, USED, SCOPES, SELECTOR, LIMITS } = hostColumns
 
 export const columnsByWizardTable = {
   host: hostColumns,
   virtualClusters: virtualClusterColumns,
   namespaceLimits: { KIND, NAMESPACE, NAME, QUOTA, USED, SCOPES, SELECTOR, LIMITS },
+  namespace: { KIND, NAMESPACE, NAME, ENFORCE },
 } as const
 
 export type WizardTableId = keyof typeof columnsByWizardTable
@@ -83,6 +95,6 @@ export function identifyWizardTable(columns: ReadonlySet<string>): WizardTableId
     Object.keys(columnsByWizardTable[id]).every((name) => columns.has(name) || optionalColumns.has(name))
   if (hasColumnsOf('virtualClusters')) return 'virtualClusters'
   // A host table that has lost its last column still has all those for one namespace.
-  const id = columns.has('ZONE') ? 'host' : 'namespaceLimits'
-  return hasColumnsOf(id) ? id : null
+  const ids: readonly WizardTableId[] = columns.has('ZONE') ? ['host'] : ['namespaceLimits', 'namespace']
+  return ids.find(hasColumnsOf) ?? null
 }

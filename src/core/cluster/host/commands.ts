@@ -36,18 +36,25 @@ export const hostFactCommands = {
 } as const
 
 /**
- * Reads the limits of one namespace. Every namespace has a service account, so the last rows name the
- * namespace even if it has no limits, and tell that apart from a list that is forbidden or cut off.
+ * Reads the limits and the Pod Security level of one namespace. Every namespace has a service account, so the
+ * last rows name the namespace even if it has no limits, and tell that apart from a list that is forbidden or
+ * cut off.
  */
-export function buildNamespaceLimitsCommand(namespace = ''): ReadOnlyKubectlCommand {
-  return buildReadOnlyCommand(
-    'get',
-    'resourcequotas,limitranges,serviceaccounts',
-    '-n',
-    namespacePattern.test(namespace) ? namespace : 'NAMESPACE',
-    '-o',
-    formatColumnsOption(columnsByWizardTable.namespaceLimits),
-  )
+export function buildNamespaceCommands(
+  namespace = '',
+): readonly [ReadOnlyKubectlCommand, ReadOnlyKubectlCommand] {
+  const name = namespacePattern.test(namespace) ? namespace : 'NAMESPACE'
+  return [
+    buildReadOnlyCommand(
+      'get',
+      'resourcequotas,limitranges,serviceaccounts',
+      '-n',
+      name,
+      '-o',
+      formatColumnsOption(columnsByWizardTable.namespaceLimits),
+    ),
+    buildReadOnlyCommand('get', 'namespace', name, '-o', formatColumnsOption(columnsByWizardTable.namespace)),
+  ]
 }
 
 /**

@@ -29,6 +29,13 @@ export interface HostFacts {
   readonly virtualClusters: readonly RunningVirtualCluster[] | null
   /** For a list that was not read in the whole cluster, the namespaces in which it was. */
   readonly readNamespaces?: { readonly [Id in LimitListId]?: readonly string[] | undefined } | undefined
+  /**
+   * Objects that are known to exist, although their list was not read. They prove nothing about other
+   * objects, so they are kept apart from the lists. Quotas and LimitRanges are here if they name no namespace.
+   */
+  readonly lookedUp?: SomeHostLists | undefined
+  /** `virtualClusters` has only those that were looked up. */
+  readonly hasOnlySomeVirtualClusters?: true | undefined
   /** The lists that the user may not see. */
   readonly forbidden?: readonly HostListId[] | undefined
   /** The parts of the latest output that gave no facts. */
@@ -36,7 +43,7 @@ export interface HostFacts {
   readonly reading?: HostReadRecord | undefined
 }
 
-export const hostListIds = [
+export const objectListIds = [
   'nodes',
   'storageClasses',
   'csiDrivers',
@@ -46,9 +53,11 @@ export const hostListIds = [
   'namespaces',
   'quotas',
   'limitRanges',
-  'virtualClusters',
 ] as const
+export const hostListIds = [...objectListIds, 'virtualClusters'] as const
 export type HostListId = (typeof hostListIds)[number]
+export type ObjectListId = (typeof objectListIds)[number]
+export type SomeHostLists = { readonly [Id in ObjectListId]?: HostFacts[Id] | undefined }
 export type LimitListId = 'quotas' | 'limitRanges'
 
 export type UnusedReason =
@@ -78,6 +87,9 @@ export interface Taint {
   readonly effect: string
 }
 
+/** The value of a label is null if the node does not have it. */
+export type NodeLabels = Readonly<Record<string, string | null>>
+
 export interface HostNode {
   readonly name: string
   readonly zone?: string | null | undefined
@@ -98,6 +110,8 @@ export interface HostNode {
   readonly roles?: readonly string[] | undefined
   /** Karpenter has created the node, or runs on it. */
   readonly hasKarpenterLabel?: true | undefined
+  /** The pool and spot labels that were read. */
+  readonly labels?: NodeLabels | undefined
   /** The column OS-IMAGE of `kubectl get nodes -o wide`. */
   readonly osImage?: string | undefined
   readonly os?: string | null | undefined

@@ -7,6 +7,7 @@ export type * from './host-facts.ts'
 export {
   summariseHostCluster,
   countTaintedNodes,
+  listKnownObjects,
   listUsableHostNodes,
   hasAutomaticNodeProvisioning,
 } from './host-cluster.ts'
@@ -16,4 +17,4 @@ export { type RunningClusterHealth, predictHealthAfterNodeFailure } from './runn
 export { platformTitles } from './platform-titles.ts'
 export { mergeHostFacts } from './update-facts.ts'
 export { describeUnreadFacts, type NeededFacts } from './unread-facts.ts'
-export { hostListIds } from './host-facts.ts'
+export { hostListIds, objectListIds } from './host-facts.ts'

@@ -38,3 +38,6 @@ export const buildLimitRows = (NAMESPACE: string): readonly Row[] => [
 
 export const printNamespaceLimits = (NAMESPACE: string, rows = buildLimitRows(NAMESPACE)): string =>
   printWizardTable('namespaceLimits', ...rows, { KIND: 'ServiceAccount', NAMESPACE, NAME: 'default' })
+
+export const printNamespace = (NAME: string, ENFORCE = '<none>'): string =>
+  printWizardTable('namespace', { KIND: 'Namespace', NAME, ENFORCE })

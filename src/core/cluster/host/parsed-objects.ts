@@ -18,6 +18,7 @@ interface DetailsByKind {
     | 'zone'
     | 'roles'
     | 'hasKarpenterLabel'
+    | 'labels'
     | 'osImage'
     | 'os'
     | 'arch'
@@ -97,17 +98,20 @@ export type ParsedHostObject<Kind extends ParsedObjectKind = ParsedObjectKind> =
 export class ParsedObjectStore {
   readonly #objectsByKind = new Map<ParsedObjectKind, Map<string, ParsedHostObject>>()
 
+  constructor(objects: readonly ParsedHostObject[]) {
+    for (const object of objects) this.#add(object)
+  }
+
   /**
    * Adds an object. If an earlier output had the same object, the fields that the new output shows replace
    * the earlier ones, and the other earlier fields stay.
    */
-  add(object: ParsedHostObject): void {
+  #add(object: ParsedHostObject): void {
     const objectsById = this.#objectsByKind.get(object.kind) ?? new Map<string, ParsedHostObject>()
     this.#objectsByKind.set(object.kind, objectsById)
     const id = `${object.namespace}/${object.name}`
     const earlierObject = objectsById.get(id)
-    const shownFields = Object.fromEntries(Object.entries(object).filter(([, value]) => value !== undefined))
-    objectsById.set(id, { ...earlierObject, ...shownFields } as ParsedHostObject)
+    objectsById.set(id, earlierObject ? overlayShownFields(earlierObject, object) : object)
   }
 
   has(kind: ParsedObjectKind): boolean {
@@ -124,4 +128,15 @@ export class ParsedObjectStore {
 /** Sorts objects by namespace, then by name. */
 export function compareNamespacedNames(object: ObjectIdentity, other: ObjectIdentity): number {
   return `${object.namespace}/${object.name}` < `${other.namespace}/${other.name}` ? -1 : 1
+}
+
+/** A field or label is undefined if the output does not show it, and null if the object has no such value. */
+export function overlayShownFields<Item extends object>(oldItem: Item, newItem: Item): Item {
+  const shownFields = Object.entries(newItem).filter(([, value]) => value !== undefined)
+  const [oldLabels, newLabels] = [oldItem, newItem].map((item) => (item as Pick<HostNode, 'labels'>).labels)
+  return {
+    ...oldItem,
+    ...Object.fromEntries(shownFields),
+    ...(oldLabels && newLabels && { labels: { ...oldLabels, ...newLabels } }),
+  }
 }

@@ -1,8 +1,14 @@
 import { t } from '../../../i18n/index.ts'
 import { buildHostFacts } from './build-host-facts.ts'
 import { Evidence } from './collect-evidence.ts'
-import { ParsedObjectStore } from './parsed-objects.ts'
-import { type HostFacts, hostListIds, type LimitListId } from './host-facts.ts'
+import { type ParsedHostObject, ParsedObjectStore } from './parsed-objects.ts'
+import {
+  type HostFacts,
+  type HostListId,
+  hostListIds,
+  type LimitListId,
+  objectListIds,
+} from './host-facts.ts'
 import { type HostKind, isLimitKind, type LimitKind, limitKinds, listIdsByKind } from './kinds.ts'
 import { startsDescription } from './read-line.ts'
 import { readDocumentListing, readTableListing } from './read-listing.ts'
@@ -52,7 +58,8 @@ export function parseKubectlOutput(text: string): HostReadResult {
   const evidence = collectEvidence(splitOutputs(text))
   if (!evidence) return { ok: false, message: t`The output has more than ${limits.objects} objects.` }
   const facts = concludeFacts(evidence)
-  return { ok: true, facts, isRecognised: evidence.hasKnownTable || hostListIds.some((id) => facts[id]) }
+  const hasFacts = facts.lookedUp !== undefined || hostListIds.some((id) => facts[id])
+  return { ok: true, facts, isRecognised: evidence.hasKnownTable || hasFacts }
 }
 
 /** Parses the tables, JSON, YAML and single lines of the text. Returns null if they have too many objects. */
@@ -86,23 +93,59 @@ function hasTooManyRows({ lines, linesPerRow }: Extract<OutputPart, { kind: 'tab
 }
 
 function concludeFacts(evidence: Evidence): HostFacts {
-  const objects = storeUsableObjects(evidence)
+  const usableObjects = listUsableObjects(evidence)
+  const objects = new ParsedObjectStore(usableObjects.filter((object) => !isUnplacedLimit(object)))
+  const listedObjects = usableObjects.filter(
+    (object) => !evidence.lookedUpObjects.has(object) && !isUnplacedLimit(object),
+  )
   const completeKinds = findCompleteKinds(evidence)
   const readNamespaces: { [Id in LimitListId]?: readonly string[] } = {}
   for (const kind of limitKinds) {
     if (completeKinds.has(kind)) continue
-    const namespaces = listCompleteNamespaces(evidence, objects, kind)
+    const namespaces = listCompleteNamespaces(evidence, listedObjects, kind)
     if (namespaces.length === 0 && !objects.has(kind)) continue
     completeKinds.add(kind)
     readNamespaces[listIdsByKind[kind]] = namespaces
   }
   const forbidden = [...new Set(evidence.forbiddenLists.map(({ kind }) => listIdsByKind[kind]))]
   const unused = [...evidence.unusedOutputsById.values()]
+  const listedKinds = new Set([...completeKinds, ...listedObjects.map(({ kind }) => kind)])
+  const unplacedLimits = buildHostFacts(
+    new ParsedObjectStore(usableObjects.filter(isUnplacedLimit)),
+    new Set(),
+  )
   return {
-    ...buildHostFacts(objects, completeKinds),
+    ...separateLookUps(buildHostFacts(objects, completeKinds), listedKinds, unplacedLimits),
     ...(Object.keys(readNamespaces).length > 0 && { readNamespaces }),
     ...(forbidden.length > 0 && { forbidden }),
     ...(unused.length > 0 && { unused }),
+  }
+}
+
+const isUnplacedLimit = ({ kind, namespace }: ParsedHostObject): boolean =>
+  isLimitKind(kind) && namespace === ''
+
+/** Moves the objects of kinds that nothing has listed out of their lists. */
+function separateLookUps(
+  facts: HostFacts,
+  listedKinds: ReadonlySet<string>,
+  unplacedLimits: HostFacts,
+): HostFacts {
+  const isListed = (id: HostListId): boolean =>
+    Object.entries(listIdsByKind).some(([kind, listId]) => listId === id && listedKinds.has(kind))
+  const unlistedIds = objectListIds.filter((id) => facts[id] && !isListed(id))
+  const lookedUp = objectListIds.flatMap((id) => {
+    const items = unlistedIds.includes(id) ? facts[id] : unplacedLimits[id]
+    return items ? [[id, items] as const] : []
+  })
+  const areClustersListed = ['VirtualCluster', 'Release', 'StatefulSet', 'Deployment'].some((kind) =>
+    listedKinds.has(kind),
+  )
+  return {
+    ...facts,
+    ...Object.fromEntries(unlistedIds.map((id) => [id, null])),
+    ...(lookedUp.length > 0 && { lookedUp: Object.fromEntries(lookedUp) }),
+    ...(facts.virtualClusters && !areClustersListed && { hasOnlySomeVirtualClusters: true }),
   }
 }
 
@@ -110,16 +153,11 @@ function concludeFacts(evidence: Evidence): HostFacts {
  * With a damaged row, the other nodes or classes of a wizard table would pass for all that exist. A quota or
  * a virtual cluster counts by itself.
  */
-function storeUsableObjects({ listings, damagedRows }: Evidence): ParsedObjectStore {
+function listUsableObjects({ listings, damagedRows }: Evidence): readonly ParsedHostObject[] {
   const damagedKinds = new Set<string>(damagedRows.map(({ kind }) => kind))
-  const store = new ParsedObjectStore()
-  for (const { objects, wizardTable } of listings) {
-    for (const object of objects) {
-      if (wizardTable !== 'host' || isLimitKind(object.kind) || !damagedKinds.has(object.kind))
-        store.add(object)
-    }
-  }
-  return store
+  return listings.flatMap(({ objects, wizardTable }) =>
+    objects.filter(({ kind }) => wizardTable !== 'host' || isLimitKind(kind) || !damagedKinds.has(kind)),
+  )
 }
 
 /** The made-up kind `VirtualCluster` stands for the rows of the virtual cluster table. */
@@ -142,12 +180,14 @@ function findCompleteKinds(evidence: Evidence): Set<HostKind | 'VirtualCluster'>
 
 function listCompleteNamespaces(
   { claims, forbiddenLists, damagedRows }: Evidence,
-  objects: ParsedObjectStore,
+  listedObjects: readonly ParsedHostObject[],
   kind: LimitKind,
 ): readonly string[] {
   const validClaims = claims.filter(({ kinds, isVoid }) => !isVoid && kinds.includes(kind))
   const namespaces = new Set(
-    [...validClaims, ...objects.list(kind)].flatMap(({ namespace }) => namespace ?? []),
+    [...validClaims, ...listedObjects.filter((object) => object.kind === kind)].flatMap(
+      ({ namespace }) => namespace ?? [],
+    ),
   )
   for (const failure of [...forbiddenLists, ...damagedRows]) {
     if (failure.kind === kind && failure.namespace !== null) namespaces.delete(failure.namespace)

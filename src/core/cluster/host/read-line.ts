@@ -12,6 +12,8 @@ export interface GetCommand {
   readonly hasAllNamespaces: boolean
   /** A name, a selector, a pipe or a redirection may hide objects or errors. */
   readonly isFiltered: boolean
+  /** A name, a selector or a program such as grep picks some objects. */
+  readonly isLookUp: boolean
 }
 
 export const namespacePattern = /^[a-z\d][a-z\d-]{0,62}$/
@@ -19,8 +21,11 @@ export const namespacePattern = /^[a-z\d][a-z\d-]{0,62}$/
 const programPattern = /(?:^|[/\\$#%>])(?:kubectl|oc|k)(?:\.exe)?$/
 /** Matches the options whose value can be the next word. */
 const optionWithValuePattern =
-  /^(?:-[nolL]|--(?:namespace|output|context|kubeconfig|cluster|user|as|as-group|sort-by|label-columns))$/
+  /^(?:-[nolL]|--(?:namespace|output|context|kubeconfig|cluster|user|as|as-group|sort-by|label-columns|request-timeout|chunk-size))$/
 const filteringOptionPattern = /^(?:-l|--selector|--field-selector)/
+const pickingPipePattern = /\|\s?(?:e?grep|rg|head|tail|awk|findstr|sls|Select-String)\b/i
+/** Also matches a variable, and `kind/name`. */
+const objectNamePattern = /^(?:[a-z\d][\w./-]*|\$\S+)$/
 const namespaceOptionPattern = /^(?:-n=?|--namespace=)/
 
 /** A line can have several commands, as in `kubectl get quota; kubectl get limits`. */
@@ -48,16 +53,30 @@ function readGetCommand(text: string): GetCommand | null {
   const hasAllNamespaces = options.some((option) => /^(?:-A|--all-namespaces)(?:=true)?$/.test(option))
   const namespaceOption = options.findLast((option) => namespaceOptionPattern.test(option)) ?? ''
   const namespace = namespaceOption.replace(namespaceOptionPattern, '')
+  const hasSelector = options.some((option) => filteringOptionPattern.test(option))
+  const objectNames = listObjectNames(names)
   return {
-    kinds: parseKindsArgument(kindsArgument),
+    kinds: parseKindsArgument([kindsArgument, ...objectNames.filter((name) => name.includes('/'))].join()),
     hasSeveralKinds: kindsArgument.includes(','),
     namespace: !hasAllNamespaces && namespacePattern.test(namespace) ? namespace : null,
     hasAllNamespaces,
     isFiltered:
+      hasSelector ||
       names.length > 0 ||
       /[/|>]/.test(kindsArgument) ||
-      options.some((option) => filteringOptionPattern.test(option) || /[|>]/.test(option)),
+      options.some((option) => /[|>]/.test(option)),
+    isLookUp:
+      hasSelector ||
+      objectNames.length > 0 ||
+      /^[\w.]+\//.test(kindsArgument) ||
+      pickingPipePattern.test(text),
   }
+}
+
+/** The names end at a redirection, a pipe, a continuation, or the right side of a prompt. */
+function listObjectNames(operands: readonly string[]): readonly string[] {
+  const endIndex = operands.findIndex((word) => !objectNamePattern.test(word))
+  return endIndex < 0 ? operands : operands.slice(0, endIndex)
 }
 
 /** Returns `Node` and `Pod` for `nodes,pods`. Kinds from which we read no host facts are left out. */

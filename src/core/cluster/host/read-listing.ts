@@ -10,7 +10,7 @@ import type { ParsedHostObject } from './parsed-objects.ts'
 import { readGoValue } from './read-go-value.ts'
 import { readHostObject } from './read-object.ts'
 import { createRowReader } from './read-row.ts'
-import { readTableRow } from './read-table-row.ts'
+import { readNodeLabelCells, readTableRow } from './read-table-row.ts'
 import type { CellsByColumn, PrintedTable } from './read-table.ts'
 
 // Reads the objects of one table, or of one JSON or YAML document, and notes what is wrong with it.
@@ -22,6 +22,8 @@ export interface Listing {
   readonly isClusterWide?: boolean
   /** The namespace of the service accounts that end the wizard's table for one namespace. */
   readonly provenNamespace?: string | undefined
+  /** The output itself shows that one object was asked for by its name. */
+  readonly isOfOneObject?: boolean
   readonly damagedRows?: readonly DamagedRow[]
   /** Why nothing of it can be used. */
   readonly unusedReason?: UnusedReason
@@ -52,10 +54,11 @@ export function readTableListing(table: PrintedTable): Listing {
   }
   if (objects.length + damagedRows.length === 0) return unknownListing
   // kubectl adds this column only for `--all-namespaces`.
-  return { objects, damagedRows, isClusterWide: columns.has('NAMESPACE') }
+  const isClusterWide = columns.has('NAMESPACE')
+  return { objects, damagedRows, isClusterWide, isOfOneObject: isOneNamespace(objects) }
 }
 
-function readWizardTable({ rows, brokenRows }: PrintedTable, wizardTable: WizardTableId): Listing {
+function readWizardTable({ columns, rows, brokenRows }: PrintedTable, wizardTable: WizardTableId): Listing {
   const convertRowToJson = createRowReader(columnsByWizardTable[wizardTable])
   const objects: ParsedHostObject[] = []
   const unreadRows = [...brokenRows]
@@ -63,7 +66,9 @@ function readWizardTable({ rows, brokenRows }: PrintedTable, wizardTable: Wizard
   for (const row of rows) {
     if (row['KIND'] === 'ServiceAccount') provenNamespace = row['NAMESPACE']
     const object = hasReadableAmounts(row) ? readHostObject(convertRowToJson(row)) : null
-    if (object) objects.push(object)
+    // The tables of earlier releases lack some labels, which are then unread and not absent.
+    if (object?.kind === 'Node') objects.push({ ...object, labels: readNodeLabelCells(row, columns) })
+    else if (object) objects.push(object)
     else unreadRows.push(row)
   }
   const damagedRows = unreadRows.flatMap(({ KIND: kind = '', NAMESPACE: namespace = null }) =>
@@ -72,8 +77,19 @@ function readWizardTable({ rows, brokenRows }: PrintedTable, wizardTable: Wizard
   const isEmpty = objects.length + unreadRows.length === 0
   // Every cluster has nodes, and every namespace a service account.
   if (isEmpty && wizardTable !== 'virtualClusters') return { objects, wizardTable, unusedReason: 'no-rows' }
-  return { objects, wizardTable, damagedRows, provenNamespace, isClusterWide: spansNamespaces(objects) }
+  return {
+    objects,
+    wizardTable,
+    damagedRows,
+    provenNamespace,
+    isClusterWide: spansNamespaces(objects),
+    isOfOneObject: isOneNamespace(objects),
+  }
 }
+
+/** Every cluster has several. */
+const isOneNamespace = (objects: readonly ParsedHostObject[]): boolean =>
+  objects.length === 1 && objects[0]?.kind === 'Namespace'
 
 function hasReadableAmounts({ QUOTA, USED, LIMITS }: CellsByColumn): boolean {
   return [QUOTA, USED, LIMITS].every((cell) => {
@@ -94,11 +110,13 @@ function spansNamespaces(objects: readonly ParsedHostObject[]): boolean {
 export function readDocumentListing(format: 'json' | 'yaml', text: string): Listing {
   // A line of hyphens between two outputs looks like the start of YAML.
   if (!/\w/.test(text)) return { objects: [] }
-  const items = listDocumentItems(format === 'json' ? (parseJson(text) ?? null) : parseYamlOrNull(text))
+  const document = format === 'json' ? (parseJson(text) ?? null) : parseYamlOrNull(text)
+  const items = listDocumentItems(document)
   if (!items) return damagedListing
   const objects = items.flatMap((item) => readHostObject(item) ?? [])
   if (items.length > 0 && objects.length === 0) return unknownListing
-  return { objects, isClusterWide: spansNamespaces(objects) }
+  // kubectl wraps a listing in a list, even if it has one item.
+  return { objects, isClusterWide: spansNamespaces(objects), isOfOneObject: items[0] === document }
 }
 
 /** Returns null if the text was cut, because half of a list proves nothing. */

@@ -4,6 +4,7 @@ import type { ParsedObjectKind, ParsedHostObject } from './parsed-objects.ts'
 import type { ResourceAmounts, LimitRangeItem } from './host-facts.ts'
 import { isHostKind } from './kinds.ts'
 import { readStatedKind } from '../../chart/facts/storage-classes.ts'
+import { provisionerLabels } from '../../chart/facts/node-labels.ts'
 import { isKarpenterKey } from './host-cluster.ts'
 
 // Reduces a Kubernetes object, as `kubectl get -o json` prints it, to the fields that matter for the facts
@@ -14,6 +15,8 @@ type KindFields<Kind extends ParsedObjectKind> = Omit<
   ParsedHostObject<Kind>,
   'kind' | 'name' | 'namespace' | 'release'
 >
+
+export const podSecurityLabel = 'pod-security.kubernetes.io/enforce'
 
 const limitRangeFields = ['min', 'max', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const
 
@@ -36,7 +39,7 @@ export function readHostObject(object: JsonObject): ParsedHostObject | null {
     case 'StorageClass':
       return { ...identity, kind, ...readStorageClassFields(object) }
     case 'Namespace':
-      return { ...identity, kind, enforce: readLabel(object, 'pod-security.kubernetes.io/enforce') }
+      return { ...identity, kind, enforce: readLabel(object, podSecurityLabel) }
     case 'ResourceQuota':
       return { ...identity, kind, ...readQuotaFields(object) }
     case 'LimitRange':
@@ -79,6 +82,7 @@ function readNodeFields(node: JsonObject): KindFields<'Node'> {
     ready: isReady(node),
     hasKarpenterLabel:
       Object.keys(read.object(node, ['metadata', 'labels'])).some(isKarpenterKey) || undefined,
+    labels: Object.fromEntries(provisionerLabels.map((key) => [key, readLabel(node, key)])),
     taints,
     os: readField(node, ['status', 'nodeInfo', 'operatingSystem']),
     arch: readField(node, ['status', 'nodeInfo', 'architecture']),

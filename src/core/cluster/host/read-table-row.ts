@@ -1,6 +1,8 @@
 import { identifyTableRow } from '../../text/tables/kinds.ts'
 import type { ParsedHostObject } from './parsed-objects.ts'
-import type { ResourceAmounts } from './host-facts.ts'
+import { labelsByColumnTitle } from './columns.ts'
+import { podSecurityLabel } from './read-object.ts'
+import type { NodeLabels, ResourceAmounts } from './host-facts.ts'
 import { findHostKind } from './kinds.ts'
 import type { CellsByColumn } from './read-table.ts'
 import { isKarpenterKey } from './host-cluster.ts'
@@ -30,7 +32,11 @@ const completeVersionPattern = /^v\d+\.\d+\.\d/
 export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): ParsedHostObject | null {
   const { unmarkedName = '', defaultMark } = nameCellPattern.exec(row['NAME'] ?? '')?.groups ?? {}
   // The kind comes from a name such as `pod/web`, or else from the columns that the table has.
-  const { kind: lowerCaseKind, name } = identifyTableRow(unmarkedName, [...columns])
+  const { kind: lowerCaseKind, name } = identifyTableRow(
+    unmarkedName,
+    [...columns],
+    isLabelledNamespaceRow(row, columns) ? 'namespace' : '',
+  )
   const isHelmRelease = lowerCaseKind === 'release'
   const kind = isHelmRelease ? 'Release' : findHostKind(lowerCaseKind)
   if (kind === null || name === '') return null
@@ -62,6 +68,8 @@ export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): 
         storageClass: row['STORAGECLASS'],
         size: row['CAPACITY'],
       }
+    case 'Namespace':
+      return { ...identity, kind, enforce: readLabelCell(row, columns, 'ENFORCE', podSecurityLabel) }
     case 'Release':
       return { ...identity, kind, chart: row['CHART'] ?? '' }
     // For the remaining kinds, only the name and the namespace are read.
@@ -69,11 +77,38 @@ export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): 
     case 'PriorityClass':
     case 'IngressClass':
     case 'RuntimeClass':
-    case 'Namespace':
     case 'LimitRange':
     default:
       return { ...identity, kind }
   }
+}
+
+/** Only the status tells namespaces from other kinds with these columns. */
+const isLabelledNamespaceRow = ({ STATUS }: CellsByColumn, columns: ReadonlySet<string>): boolean =>
+  columns.size === 4 &&
+  (columns.has('LABELS') || columns.has('ENFORCE')) &&
+  (STATUS === 'Active' || STATUS === 'Terminating')
+
+/** Reads a label from its own column, or from that of `--show-labels`. Undefined if neither is there. */
+function readLabelCell(
+  row: CellsByColumn,
+  columns: ReadonlySet<string>,
+  title: string,
+  key: string,
+): string | null | undefined {
+  if (columns.has('LABELS')) {
+    const label = row['LABELS']?.split(',').find((text) => text.startsWith(`${key}=`))
+    return label?.slice(key.length + 1) ?? null
+  }
+  return columns.has(title) ? (row[title] ?? null) : undefined
+}
+
+export function readNodeLabelCells(row: CellsByColumn, columns: ReadonlySet<string>): NodeLabels | undefined {
+  const labels = [...labelsByColumnTitle].flatMap(([title, key]) => {
+    const value = readLabelCell(row, columns, title, key)
+    return value === undefined ? [] : [[key, value] as const]
+  })
+  return labels.length > 0 ? Object.fromEntries(labels) : undefined
 }
 
 function readStorageClassFields(row: CellsByColumn, columns: ReadonlySet<string>) {
@@ -136,6 +171,7 @@ function readNode(
     roles: row['ROLES']?.split(','),
     hasKarpenterLabel:
       row['NODEPOOL'] !== undefined || row['LABELS']?.split(',').some(isKarpenterKey) || undefined,
+    labels: readNodeLabelCells(row, columns),
     osImage,
     os: osImage && detectOperatingSystem(osImage),
     arch: row['ARCH'],

@@ -52,7 +52,7 @@ const nonBreakingSpacePattern = /[\u00a0\u202f]/g
  * The header of the wizard's own kubectl commands wraps to at most this many lines, in a terminal that is 40
  * characters wide.
  */
-const maxHeaderLines = 24
+const maxHeaderLines = 32
 
 /** Separates the outputs in a copied text. */
 export function splitOutputs(text: string): readonly OutputPart[] {

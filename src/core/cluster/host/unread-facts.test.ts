@@ -1,10 +1,17 @@
 import { expect, test } from 'vitest'
 import { readStoredHost } from '../../exchange/share/host-schema.ts'
-import { describeUnreadFacts, type HostFacts, mergeHostFacts, parseKubectlOutput } from './index.ts'
+import {
+  describeUnreadFacts,
+  hostFactCommands,
+  type HostFacts,
+  mergeHostFacts,
+  parseKubectlOutput,
+} from './index.ts'
 import {
   buildLimitRows,
   forbiddenHostOutput,
   printForbidden,
+  printNamespace,
   printNamespaceLimits,
   printWizardTable,
 } from './outputs.fixture.ts'
@@ -81,13 +88,18 @@ test('the output for one namespace replaces only its limits, even with none', ()
   const facts = readPastes(full, printNamespaceLimits('shop', []))
   expect(facts.limitRanges).toMatchObject([{ namespace: 'other' }])
   expect(describeGaps(facts, 'third').lines).toEqual([])
-  const texts = [forbiddenHostOutput, printNamespaceLimits('shop'), printNamespaceLimits('empty', [])]
+  const texts = [
+    forbiddenHostOutput,
+    printNamespaceLimits('shop') + printNamespace('shop'),
+    printNamespaceLimits('empty', []) + printNamespace('empty'),
+    printNamespaceLimits('third'),
+  ]
   for (const partial of [
     readPastes(...texts),
     readPastes(...texts.toReversed()),
     readPastes(texts.join('')),
   ]) {
-    expect(partial.quotas).toHaveLength(2)
+    expect(partial.quotas).toHaveLength(4)
     expect(['shop', 'empty', 'third'].filter((name) => describeGaps(partial, name).offer)).toEqual(['third'])
   }
 })
@@ -111,3 +123,52 @@ test.each([
 
 test('an invalid namespace does not reach the command', () =>
   expect(describeGaps(readPastes(forbiddenHostOutput), '$(id)').offer?.command).toContain('-n NAMESPACE '))
+
+const printClasses = (...names: readonly string[]): string =>
+  ['NAME   PROVISIONER', ...names.map((name) => `${name}      csi.example`), ''].join('\n')
+const listClassNames = ({ storageClasses }: HostFacts) => storageClasses?.map(({ name }) => name).join('')
+
+test.each([
+  ['$ kubectl get storageclass c', 'abc'],
+  ['kubectl get namespace/shop sc/c', 'abc'],
+  ['kubectl get sc --selector tier=fast', 'abc'],
+  ['kubectl get sc | grep -e NAME -e c', 'abc'],
+  ['kubectl get sc c\nkubectl get sc', 'c'],
+  ['kubectl get sc -o wide 2>&1 | tee classes', 'c'],
+  ['kubectl get sc c\n$ cat classes', 'c'],
+])('after the classes a and b, the class c below "%s" gives %s', (command, names) => {
+  const output = `${command}\n${printClasses('c')}`
+  expect(listClassNames(readPastes(printClasses('a', 'b'), output))).toBe(names)
+  // Without an earlier listing, a look-up leaves the list unread.
+  const facts = readPastes(output)
+  expect(listClassNames(facts)).toBe(names === 'c' ? 'c' : undefined)
+  expect(readStoredHost(facts)).toEqual(facts)
+  expect(readPastes(output, printClasses('a'))).toEqual(readPastes(printClasses('a')))
+})
+
+test('a quota or a virtual cluster that is looked up keeps the others, unlike our own listing', () => {
+  const printClusters = (...names: readonly string[]): string =>
+    printWizardTable(
+      'virtualClusters',
+      ...names.map((NAME) => ({
+        KIND: 'StatefulSet',
+        NAMESPACE: NAME,
+        NAME,
+        RELEASE: NAME,
+        CHART: 'vcluster-0.36.1',
+      })),
+    )
+  const before = full + printClusters('a', 'b')
+  const workload = {
+    kind: 'StatefulSet',
+    metadata: { name: 'b', namespace: 'b', labels: { release: 'b', chart: 'vcluster-0.37.0' } },
+  }
+  const facts = readPastes(
+    before,
+    `kubectl get quota jobs -n shop\n${quotaTable}\n${JSON.stringify(workload)}`,
+  )
+  expect(facts.quotas).toHaveLength(4)
+  expect(facts.virtualClusters?.map(({ chart }) => chart)).toEqual(['0.36.1', '0.37.0'])
+  const listing = `${hostFactCommands.listVirtualClusters.text}\n${printClusters('b')}`
+  expect(readPastes(before, listing).virtualClusters).toHaveLength(1)
+})

@@ -1,7 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { isReadInNamespace, limitListIds, listReadNamespaces } from '../topology/resources/read-namespaces.ts'
-import { buildNamespaceLimitsCommand } from './commands.ts'
+import { buildNamespaceCommands } from './commands.ts'
+import { findPodSecurityLevel } from './host-cluster.ts'
 import { type HostFacts, type HostListId, hostListIds, type UnusedReason } from './host-facts.ts'
 
 // Says what the facts about a host cluster lack. Every command and view that uses them shows this note.
@@ -9,7 +10,7 @@ import { type HostFacts, type HostListId, hostListIds, type UnusedReason } from 
 export interface UnreadFactsNote {
   /** Empty if everything was read and used. */
   readonly lines: readonly string[]
-  /** The command for the limits of one namespace, if it would close a gap. */
+  /** The commands for one namespace, one in each line, if they would close a gap. */
   readonly offer: { readonly text: string; readonly command: string } | null
 }
 
@@ -58,8 +59,9 @@ export function describeUnreadFacts(facts: HostFacts, needed: NeededFacts = {}):
     lines.push(titles === '' ? unusedTexts[reason]() : `${unusedTexts[reason]()} (${titles})`)
   }
   if (!shouldOfferCommand(facts, needed)) return { lines, offer: null }
-  const text = t`This command reads the quotas and LimitRanges of one namespace, and needs no rights outside it:`
-  return { lines, offer: { text, command: buildNamespaceLimitsCommand(needed.namespace).text } }
+  const text = t`These commands read the quotas, LimitRanges and Pod Security level of one namespace, and need no rights outside it:`
+  const commands = buildNamespaceCommands(needed.namespace).map((command) => command.text)
+  return { lines, offer: { text, command: commands.join('\n') } }
 }
 
 const joinTitles = (ids: readonly HostListId[]): string =>
@@ -81,6 +83,9 @@ function labelGap(
       return namespaces.includes(namespace) ? '' : t`${unreadLabel} in ${namespace}`
     }
   }
+  const isOnlyLookedUp =
+    id === 'virtualClusters' ? facts.hasOnlySomeVirtualClusters : facts.lookedUp?.[id] && !facts[id]
+  if (isOnlyLookedUp) return t`Only looked up, so others may exist`
   if (facts[id] !== null) return isForbidden ? t`Forbidden, so incomplete or from earlier output` : ''
   return id !== 'virtualClusters' || needsVirtualClusters || isForbidden ? unreadLabel : ''
 }
@@ -91,6 +96,11 @@ function shouldOfferCommand(facts: HostFacts, { namespace }: NeededFacts): boole
   if (!facts.forbidden && !facts.unused && !facts.readNamespaces) return false
   // kubectl's own table names a LimitRange without its limits.
   if (facts.limitRanges?.some(({ limits }) => limits === null)) return true
+  const isLevelUnread =
+    namespace === undefined
+      ? !facts.lookedUp?.namespaces
+      : findPodSecurityLevel(facts, namespace) === undefined
+  if (facts.forbidden?.includes('namespaces') && isLevelUnread) return true
   return limitListIds.some((id) =>
     namespace === undefined ? facts[id] === null : !isReadInNamespace(facts, id, namespace),
   )

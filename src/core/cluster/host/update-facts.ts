@@ -1,8 +1,16 @@
 import { controlPlanePattern, findKubeletMinorRange, judgeWhetherNodeTakesPods } from './build-host-facts.ts'
 import { limitListIds, listReadNamespaces } from '../topology/resources/read-namespaces.ts'
-import { compareNamespacedNames } from './parsed-objects.ts'
+import { overlayShownFields } from './parsed-objects.ts'
 import { findPlatform } from './find-platform.ts'
-import type { HostFacts, HostNode, LimitListId, RunningVirtualCluster, Taint } from './host-facts.ts'
+import type {
+  HostFacts,
+  HostNode,
+  LimitListId,
+  ObjectListId,
+  RunningVirtualCluster,
+  Taint,
+} from './host-facts.ts'
+import { listKnownObjects } from './host-cluster.ts'
 
 // Merges the facts about a host cluster when the user pastes more output of kubectl.
 
@@ -12,18 +20,15 @@ import type { HostFacts, HostNode, LimitListId, RunningVirtualCluster, Taint } f
  */
 export function mergeHostFacts(oldFacts: HostFacts, newFacts: HostFacts): HostFacts {
   // Only the nodes show whether an output came from inside a virtual cluster.
-  const doBothListNodes = Boolean(newFacts.nodes && oldFacts.nodes)
+  const doBothListNodes = oldFacts.isVirtual !== null && newFacts.isVirtual !== null
   const isOtherCluster = doBothListNodes && oldFacts.isVirtual !== newFacts.isVirtual
   if (isOtherCluster) return newFacts
-  // A field is null if the new output did not show it.
-  const knownNewFacts = Object.fromEntries(Object.entries(newFacts).filter(([, value]) => value !== null))
   const facts: HostFacts = {
     ...oldFacts,
-    ...knownNewFacts,
-    nodes: completeList(oldFacts.nodes, newFacts.nodes, completeNode),
-    storageClasses: completeStorageClasses(oldFacts.storageClasses, newFacts.storageClasses),
-    namespaces: completeList(oldFacts.namespaces, newFacts.namespaces, overlayShownFields),
+    ...omitNullFields(newFacts),
+    ...mergeClusterScopedLists(oldFacts, newFacts),
     ...mergeLimits(oldFacts, newFacts),
+    ...mergeVirtualClusters(oldFacts, newFacts),
     forbidden: mergeForbiddenLists(oldFacts, newFacts),
     unused: newFacts.unused,
   }
@@ -31,12 +36,90 @@ export function mergeHostFacts(oldFacts: HostFacts, newFacts: HostFacts): HostFa
   const virtualClusters = facts.virtualClusters?.map((cluster) =>
     correctPodReadiness(cluster, unreadyNodeNames),
   )
+  const nodes = listKnownObjects(facts, 'nodes')
   return {
     ...facts,
-    platform: findPlatform(facts),
-    kubernetes: newFacts.nodes ? findKubeletMinorRange(facts.nodes ?? []) : oldFacts.kubernetes,
+    platform: findPlatform({ ...facts, nodes }),
+    kubernetes: listKnownObjects(newFacts, 'nodes')
+      ? findKubeletMinorRange(nodes ?? [])
+      : oldFacts.kubernetes,
     virtualClusters: virtualClusters ?? null,
   }
+}
+
+type ClusterScopedListId = Exclude<ObjectListId, LimitListId>
+
+/** A listing says which objects exist, whereas a look-up only adds and updates. */
+function mergeClusterScopedLists(
+  oldFacts: HostFacts,
+  newFacts: HostFacts,
+): Pick<HostFacts, ClusterScopedListId | 'lookedUp'> {
+  // Limits without a namespace cannot be matched with any other, so only the latest are kept.
+  const lookedUp: Record<string, unknown> = { ...oldFacts.lookedUp, ...newFacts.lookedUp }
+  for (const id of limitListIds) if (newFacts[id] && !newFacts.lookedUp?.[id]) delete lookedUp[id]
+
+  function merge<Id extends ClusterScopedListId>(
+    id: Id,
+    complete: (oldItems: HostFacts[Id], newItems: HostFacts[Id]) => HostFacts[Id],
+  ): HostFacts[Id] | null {
+    const oldItems = listKnownObjects(oldFacts, id)
+    const completedItems = complete(oldItems, listKnownObjects(newFacts, id))
+    const items = newFacts[id]
+      ? completedItems
+      : (addToList<NamedItem | string>(oldItems, completedItems) as HostFacts[Id])
+    delete lookedUp[id]
+    if (oldFacts[id] ?? newFacts[id]) return items
+    if (items) lookedUp[id] = items
+    return null
+  }
+  const lists = {
+    nodes: merge('nodes', (oldNodes, newNodes) => completeList(oldNodes, newNodes, completeNode)),
+    storageClasses: merge('storageClasses', completeStorageClasses),
+    namespaces: merge('namespaces', (oldItems, newItems) =>
+      completeList(oldItems, newItems, overlayShownFields),
+    ),
+    csiDrivers: merge('csiDrivers', pickNewNames),
+    priorityClasses: merge('priorityClasses', pickNewNames),
+    ingressClasses: merge('ingressClasses', pickNewNames),
+    runtimeClasses: merge('runtimeClasses', pickNewNames),
+  }
+  return { ...lists, lookedUp: Object.keys(lookedUp).length > 0 ? lookedUp : undefined }
+}
+
+const pickNewNames = (oldNames: readonly string[] | null, newNames: readonly string[] | null) =>
+  newNames ?? oldNames
+
+function mergeVirtualClusters(
+  oldFacts: HostFacts,
+  newFacts: HostFacts,
+): Pick<HostFacts, 'virtualClusters' | 'hasOnlySomeVirtualClusters'> {
+  const [oldClusters, newClusters] = [oldFacts.virtualClusters, newFacts.virtualClusters]
+  const isUpdate = oldClusters !== null && (newClusters === null || newFacts.hasOnlySomeVirtualClusters)
+  const { hasOnlySomeVirtualClusters } = isUpdate ? oldFacts : newFacts
+  if (!isUpdate) return { virtualClusters: newClusters, hasOnlySomeVirtualClusters }
+  const updatedClusters = completeList(oldClusters, newClusters, (oldCluster, newCluster) => ({
+    ...oldCluster,
+    ...omitNullFields(newCluster),
+    pods: addToList(oldCluster.pods, newCluster.pods),
+    claims: addToList(oldCluster.claims, newCluster.claims),
+  }))
+  return { virtualClusters: addToList(oldClusters, updatedClusters), hasOnlySomeVirtualClusters }
+}
+
+/** A field is null if the output did not show it. */
+const omitNullFields = (item: object) =>
+  Object.fromEntries(Object.entries(item).filter(([, value]) => value !== null))
+
+/** A new item replaces the old one with the same name. */
+function addToList<Item extends NamedItem | string>(
+  oldItems: readonly Item[] | null,
+  newItems: readonly Item[] | null,
+): readonly Item[] | null {
+  if (!oldItems || !newItems || oldItems === newItems) return newItems ?? oldItems
+  const itemsById = new Map(
+    [...oldItems, ...newItems].map((item) => [typeof item === 'string' ? item : getId(item), item]),
+  )
+  return [...itemsById].toSorted(([id], [otherId]) => (id < otherId ? -1 : 1)).map(([, item]) => item)
 }
 
 /** Output for some namespaces replaces the quotas and LimitRanges of only those. */
@@ -70,8 +153,10 @@ function keepOtherNamespaces<Item extends Required<NamedItem>>(
   if (!oldItems || !newItems || !readNamespaces) return newItems
   // Drafts up to 1.9.0 can have items without a namespace.
   const replacedNamespaces = new Set(['', ...readNamespaces])
-  const items = [...oldItems.filter(({ namespace }) => !replacedNamespaces.has(namespace)), ...newItems]
-  return [...new Map(items.map((item) => [getId(item), item])).values()].toSorted(compareNamespacedNames)
+  return addToList(
+    oldItems.filter(({ namespace }) => !replacedNamespaces.has(namespace)),
+    newItems,
+  )
 }
 
 function mergeForbiddenLists(oldFacts: HostFacts, newFacts: HostFacts): HostFacts['forbidden'] {
@@ -99,12 +184,6 @@ function completeList<Item extends NamedItem>(
     const oldItem = oldItemsById.get(getId(item))
     return oldItem ? complete(oldItem, item) : item
   })
-}
-
-/** A field is undefined if the output does not show it, and null if the object has no such value. */
-function overlayShownFields<Item extends object>(oldItem: Item, newItem: Item): Item {
-  const shownFields = Object.entries(newItem).filter(([, value]) => value !== undefined)
-  return { ...oldItem, ...Object.fromEntries(shownFields) }
 }
 
 function completeNode(oldNode: HostNode, newNode: HostNode): HostNode {

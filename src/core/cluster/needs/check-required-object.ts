@@ -1,4 +1,4 @@
-import type { HostFacts, HostNode } from '../host/host-facts.ts'
+import type { HostFacts, HostNode, SomeHostLists } from '../host/host-facts.ts'
 import type { LabelRequirement, RequiredHostObject } from './check.ts'
 import { checkNodeLabels, isLabelInHostFacts } from './node-labels.ts'
 import { hasAutomaticNodeProvisioning } from '../host/host-cluster.ts'
@@ -10,7 +10,7 @@ import { hasAutomaticNodeProvisioning } from '../host/host-cluster.ts'
 type ObjectNames = readonly string[] | undefined | null
 
 /** For each cluster-scoped kind, this lists the names of its objects in the host cluster's facts. */
-const nameListersByKind: Readonly<Record<string, (host: HostFacts) => ObjectNames>> = {
+const nameListersByKind: Readonly<Record<string, (host: SomeHostLists) => ObjectNames>> = {
   CSIDriver: ({ csiDrivers }) => csiDrivers,
   IngressClass: ({ ingressClasses }) => ingressClasses,
   Namespace: ({ namespaces }) => namespaces?.map(({ name }) => name),
@@ -44,8 +44,11 @@ export function checkRequiredHostObject(
   }
   // A required storage class without a name is the one that claims get by default.
   const isDefaultStorageClass = kind === 'StorageClass' && name === ''
-  if (isDefaultStorageClass) return host.storageClasses?.some(({ isDefault }) => isDefault) ?? null
-  return listObjectNames(host, kind)?.includes(name) ?? null
+  const isFoundIn = (facts: SomeHostLists): boolean | undefined =>
+    isDefaultStorageClass
+      ? facts.storageClasses?.some(({ isDefault }) => isDefault)
+      : listObjectNames(facts, kind)?.includes(name)
+  return isFoundIn(host) ?? (isFoundIn(host.lookedUp ?? {}) || null)
 }
 
 /**
@@ -132,6 +135,6 @@ function countZones(nodes: readonly HostNode[]): number {
   return zones.size + zonelessNodeCount
 }
 
-function listObjectNames(host: HostFacts, kind: string): ObjectNames {
+function listObjectNames(host: SomeHostLists, kind: string): ObjectNames {
   return Object.hasOwn(nameListersByKind, kind) ? nameListersByKind[kind]?.(host) : null
 }

@@ -1,3 +1,4 @@
+import { listKnownObjects } from '../host/host-cluster.ts'
 import type { StatedClusterFacts } from '../../config.ts'
 import {
   cloudDiskDrivers,
@@ -152,7 +153,7 @@ export function findHostStorageClass(
   name: string,
   host: StatedAndReadHostFacts['host'],
 ): HostStorageClass | null {
-  const matchingClasses = (host?.storageClasses ?? []).filter((storageClass) =>
+  const matchingClasses = (listKnownObjects(host, 'storageClasses') ?? []).filter((storageClass) =>
     name === unspecifiedClassName ? storageClass.isDefault : storageClass.name === name,
   )
   // Of several default classes, Kubernetes uses the newest, but the facts do not say which that is.

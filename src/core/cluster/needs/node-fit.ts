@@ -9,7 +9,7 @@ import { read } from '../../text/values/tree.ts'
 import type { LabelRequirement } from './check.ts'
 import { findContradictedLabel, readNodeLabel, checkNodeLabels } from './node-labels.ts'
 import { listNodeLabelAlternatives } from './label-requirements.ts'
-import { guessTaintedRole } from '../host/host-cluster.ts'
+import { guessTaintedRole, hasAutomaticNodeProvisioning } from '../host/host-cluster.ts'
 import { type CpuAndMemory, findLackingResource, readNodeSize } from './node-size.ts'
 
 // Works out which real nodes of the host cluster can run a workload's pods, given their selectors,
@@ -133,7 +133,12 @@ function describeWrongLabels(node: HostNode, alternativeSelectors: readonly Node
   const unmetRequirements = alternativeSelectors
     .flat()
     .filter((requirement) => isKnownMismatch([requirement]))
-  const labels = new Set(unmetRequirements.map(({ key }) => `${key}=${readNodeLabel(node, key) ?? ''}`))
+  const labels = new Set(
+    unmetRequirements.map(({ key }) => {
+      const value = readNodeLabel(node, key)
+      return value ? `${key}=${value}` : t`no label ${key}`
+    }),
+  )
   return [...labels].join(', ')
 }
 
@@ -155,8 +160,26 @@ export const hasContradictoryNodeRules = ({ podSpec }: Pick<Workload, 'podSpec'>
 
 /** Checks whether the pods select nodes by a label whose value is not known. */
 export function selectsUnreadLabels(host: HostFacts | null, { podSpec }: Pick<Workload, 'podSpec'>): boolean {
-  const node = host?.nodes?.[0]
-  return listNodeLabelAlternatives(podSpec).some((selector) =>
-    selector.some(({ key }) => !node || readNodeLabel(node, key) === undefined),
+  return listNodeLabelAlternatives(podSpec)
+    .flat()
+    .some(({ key }) => host?.nodes?.some((node) => readNodeLabel(node, key) === undefined) ?? true)
+}
+
+/**
+ * Checks whether the facts tell which of the real nodes the pods select. On a host that adds nodes, no node is
+ * ruled out, so all must match.
+ */
+export function areSelectedNodesKnown(host: HostFacts, podTemplate: PodTemplate): boolean {
+  const nodes = host.nodes ?? []
+  const addsNodes = hasAutomaticNodeProvisioning(host)
+  const pinnedNodeName = findPinnedNodeName(podTemplate)
+  if (!addsNodes && nodes.some(({ name }) => name === pinnedNodeName)) return true
+  // Our own spread constraints avoid the control-plane nodes, which their taints rule out anyway.
+  const selectors = listNodeLabelAlternatives(podTemplate.podSpec).map((selector) =>
+    selector.filter(({ key, operator }) => key !== controlPlaneNodeLabel || operator !== 'DoesNotExist'),
   )
+  return nodes.every((node) => {
+    const results = selectors.map((selector) => checkNodeLabels(node, selector))
+    return results.includes(true) || (!addsNodes && !results.includes(null))
+  })
 }

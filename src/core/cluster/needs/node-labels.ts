@@ -1,4 +1,5 @@
 import { applyLabelOperator } from '../../text/kubernetes/label-operators.ts'
+import { isOnDemandPoolLabel, provisionerLabels } from '../../chart/facts/node-labels.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import type { HostNode } from '../host/host-facts.ts'
 import type { LabelRequirement } from './check.ts'
@@ -26,10 +27,16 @@ type MatchOrUnknown = boolean | null
 
 const integerPattern = /^[+-]?\d+$/
 
-export const isLabelInHostFacts = (key: string): boolean => Object.hasOwn(nodeFieldsByLabel, key)
+export const isLabelInHostFacts = (key: string): boolean =>
+  Object.hasOwn(nodeFieldsByLabel, key) || provisionerLabels.includes(key)
 
 /** Returns the value of a label, or undefined if the host facts do not cover that label. */
 export function readNodeLabel(node: HostNode, key: string): LabelValue | undefined {
+  if (provisionerLabels.includes(key)) {
+    const value = node.labels?.[key]
+    // The present nodes do not show whether such a pool exists.
+    return value === null && isOnDemandPoolLabel(key) ? undefined : value
+  }
   const fieldName = isLabelInHostFacts(key) ? nodeFieldsByLabel[key] : undefined
   if (fieldName === undefined) return undefined
   const value = node[fieldName]

@@ -7,6 +7,7 @@ import { type Platform, getPlatformFacts } from '../../chart/facts/platform.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { formatCommandText, type ShellOption } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
+import { labelsByColumnTitle } from '../host/columns.ts'
 import type { HostCheck, LabelRequirement } from './check.ts'
 import {
   formatLabelSelector,
@@ -89,9 +90,11 @@ function excludesOnlySpotNodes(alternatives: readonly LabelAlternative[]): boole
 }
 
 /** kubectl titles a column with the end of the label's key. The host facts give these titles a meaning. */
-const reservedTitlePattern =
-  /(?:^|\/)(?:kind|namespace|name|status|roles|version|os-image|zone|arch|nodepool)$/i
-const labelsOfReservedTitles = new Set([zoneLabel, 'kubernetes.io/arch', 'karpenter.sh/nodepool'])
+const reservedTitlePattern = new RegExp(
+  `(?:^|/)(?:kind|namespace|name|status|roles|version|os-image|zone|arch|labels|${[...labelsByColumnTitle.keys()].join('|')})$`,
+  'i',
+)
+const labelsOfReservedTitles = new Set([zoneLabel, 'kubernetes.io/arch', ...labelsByColumnTitle.values()])
 
 /**
  * Builds the options of `kubectl get nodes` that show some labels. `--selector` would not do, because a

@@ -34,6 +34,7 @@ const nodeSchema = z.strictObject({
   taints: nullableList(z.strictObject({ key: text, effect: text })),
   roles: z.optional(z.array(text)),
   hasKarpenterLabel: z.optional(z.literal(true)),
+  labels: z.optional(z.record(text, nullableText)),
   osImage: z.optional(text),
   os: nullishText,
   arch: nullishText,
@@ -143,10 +144,7 @@ const unusedReasonSchema = z.enum([
   'failed',
 ])
 
-const hostFactsSchema = z.strictObject({
-  platform: z.nullable(platformSchema),
-  isVirtual: z.nullable(flag),
-  kubernetes: z.nullable(kubeletVersionRangeSchema),
+const objectListSchemas = {
   nodes: nullableList(nodeSchema),
   storageClasses: nullableList(storageClassSchema),
   csiDrivers: nullableNames,
@@ -158,10 +156,19 @@ const hostFactsSchema = z.strictObject({
   limitRanges: nullableList(
     z.strictObject({ namespace: text, name: text, limits: nullableList(limitRangeItemSchema) }),
   ),
+}
+
+const hostFactsSchema = z.strictObject({
+  platform: z.nullable(platformSchema),
+  isVirtual: z.nullable(flag),
+  kubernetes: z.nullable(kubeletVersionRangeSchema),
+  ...objectListSchemas,
   virtualClusters: nullableList(virtualClusterSchema),
   readNamespaces: z.optional(
     z.strictObject({ quotas: z.optional(z.array(text)), limitRanges: z.optional(z.array(text)) }),
   ),
+  lookedUp: z.optional(z.partial(z.strictObject(objectListSchemas))),
+  hasOnlySomeVirtualClusters: z.optional(z.literal(true)),
   forbidden: z.optional(z.array(listIdSchema)),
   unused: z.optional(z.array(z.strictObject({ reason: unusedReasonSchema, list: z.nullable(listIdSchema) }))),
   reading: z.optional(readingSchema),

@@ -1,3 +1,4 @@
+import { findPodSecurityLevel } from '../../../cluster/host/host-cluster.ts'
 import { t } from '../../../../i18n/index.ts'
 import type { Platform } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
@@ -121,8 +122,7 @@ function reportAtPlatformField(message: string): RawFinding {
  */
 function isExemptFromClusterLevel({ host, release }: RuleContext): boolean {
   if (release.namespace === 'kube-system') return true
-  const namespaces = host?.namespaces ?? []
-  return namespaces.some(({ name, enforce: labelledLevel }) => name === release.namespace && labelledLevel)
+  return Boolean(findPodSecurityLevel(host, release.namespace))
 }
 
 /**

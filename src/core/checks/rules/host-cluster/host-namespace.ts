@@ -1,3 +1,4 @@
+import { findPodSecurityLevel } from '../../../cluster/host/host-cluster.ts'
 import { t } from '../../../../i18n/index.ts'
 import type { HostFacts } from '../../../cluster/host/host-facts.ts'
 import { addRestrictedLevelAdvice, findWorkloadsRejectedByLevel } from './rejected-workloads.ts'
@@ -98,8 +99,7 @@ export const hostNamespaceRules: readonly Rule[] = [
 
 function checkPodSecurityLevel(context: RuleContext): readonly RawFinding[] {
   const { host, release } = context
-  const namespace = host?.namespaces?.find(({ name }) => name === release.namespace)
-  const level = namespace?.enforce ?? ''
+  const level = findPodSecurityLevel(host, release.namespace) ?? ''
   return findWorkloadsRejectedByLevel(context, level).map((workload) => {
     const finding = reportAtNamespaceField(describeLevelRejection(release.namespace, level, workload))
     return {

@@ -1,3 +1,4 @@
+import { findPodSecurityLevel } from '../../host/host-cluster.ts'
 import { type BillionthsByResource, formatExactQuantity } from '../../../text/kubernetes/exact-quantities.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
 import type { EffectId } from '../effect-kinds.ts'
@@ -121,7 +122,7 @@ function listPodsRejectedByLevel(
   { host, platform }: RenderedRelease,
 ): readonly Obstacle[] {
   const { namespace } = after.limits
-  const level = host?.namespaces?.find(({ name }) => name === namespace)?.enforce ?? ''
+  const level = findPodSecurityLevel(host, namespace) ?? ''
   return findRejectedWorkloads(level, { ...after, namespace, platform }).flatMap((rejected) => {
     const { part, workload } = rejected.pod
     const consumer = findRunning(after, { part, name: workload.name })

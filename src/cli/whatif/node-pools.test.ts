@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest'
+import { printWizardTable } from '../../core/cluster/host/outputs.fixture.ts'
+import { tryRun } from '../try-run.fixture.ts'
+
+const buildPool = (pool: string, fields = {}) =>
+  ['a', 'b'].map((id) => ({
+    KIND: 'Node',
+    NAME: `${pool}-${id}`,
+    READY: 'True',
+    CPU: '4',
+    MEMORY: '16Gi',
+    AGENTPOOL: pool,
+    ...fields,
+  }))
+const host = printWizardTable(
+  'host',
+  ...buildPool('apps'),
+  ...buildPool('vcpool', { TAINTS: 'dedicated', EFFECTS: 'NoSchedule' }),
+)
+/** Another title makes the column unknown, as if an earlier release had printed the table. */
+const earlierHost = host.replace('AGENTPOOL', 'SOMETHING')
+const labelTable = `NAME       STATUS   ROLES    AGE   VERSION   AGENTPOOL
+apps-a     Ready    <none>   1d    v1.34.1   apps
+apps-b     Ready    <none>   1d    v1.34.1
+vcpool-a   Ready    <none>   1d    v1.34.1   vcpool
+vcpool-b   Ready    <none>   1d    v1.34.1   vcpool
+`
+
+function run(command: string, output: string, scheduling = {}, ...args: readonly string[]) {
+  const nodeSelector = { 'kubernetes.azure.com/agentpool': 'vcpool' }
+  const values = JSON.stringify({
+    controlPlane: { statefulSet: { scheduling: { nodeSelector, ...scheduling } } },
+  })
+  return tryRun([command, 'values.yaml', '--cluster', 'host.txt', ...args], {
+    'values.yaml': values,
+    'host.txt': output,
+  })
+}
+
+test.each([host, `${earlierHost}\n${labelTable}`])(
+  'a tainted pool takes the pods only with a toleration: %#',
+  async (output) => {
+    expect((await run('lint', output)).out).toMatch(/No node can run .*taint dedicated: vcpool-a/)
+    const { out } = await run('whatif', output, { tolerations: [{ key: 'dedicated', operator: 'Exists' }] })
+    expect(out).toMatch(/my-vcluster-0 +node vcpool-a/)
+    expect(out).toContain('Assumes empty nodes')
+  },
+)
+
+test('with an unread label, no real node is named or measured, unless the user names one', async () => {
+  expect((await run('lint', earlierHost)).code).toBe(0)
+  const { out } = await run('whatif', earlierHost)
+  expect(out).toContain('Not checked: node labels, node sizes')
+  expect(out).not.toContain('apps-')
+  expect(await run('whatif', earlierHost, {}, '--node-off', 'apps-a')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('apps-a'),
+  })
+})
+
+test('a pool of Karpenter may exist without a node', async () => {
+  const nodeSelector = { 'karpenter.sh/nodepool': 'vcpool' }
+  expect((await run('lint', host, { nodeSelector })).code).toBe(0)
+})
