@@ -18,6 +18,9 @@ const linePattern = /[^\n]*\n|[^\n]+/g
 /** Matches the ` \` of Bash, or the backtick of PowerShell, that continues a command in the next line. */
 const lineContinuationPattern = / [\\`]$/
 
+/** Creating the namespace does not say what the rest of a script is for. */
+const namespaceLinePattern = /^kubectl get namespace .*\n/
+
 /**
  * Matches an option after white space, such as `-f` or `--namespace=team-a`. The length is limited, so that
  * the rest of a long option can still wrap.
@@ -46,7 +49,8 @@ export function ScriptBlock({
   // PowerShell has the command behind its input.
   const commands =
     script.shell === 'powershell' && input ? textAfterInput.replace("'@ | ", '') : textBeforeInput
-  const firstLine = commands.split('\n', 1)[0]?.replace(lineContinuationPattern, '') ?? ''
+  const firstLine =
+    commands.replace(namespaceLinePattern, '').split('\n', 1)[0]?.replace(lineContinuationPattern, '') ?? ''
   return (
     <div className={styles['commands']}>
       <div className={styles['copy']}>

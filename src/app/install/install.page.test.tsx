@@ -1,5 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
-import { beforeEach, expect, test } from 'vitest'
+import { assert, beforeEach, expect, test } from 'vitest'
+import { parseKubectlOutput } from '../../core/cluster/host/index.ts'
+import { forbiddenHostOutput } from '../../core/cluster/host/outputs.fixture.ts'
 import { defaultConfig, type Config } from '../../core/index.ts'
 import { findSingleInstallerFileName } from '../base/text/installer-file-name.ts'
 import { setExportOptions } from '../base/export/export-options.ts'
@@ -70,7 +72,7 @@ test('copies the command with all values, and says so', async () => {
   await user.click(await copyButton())
   await screen.findByRole('button', { name: 'Copied' })
   expect(await navigator.clipboard.readText()).toMatch(
-    /^helm install team-a [^]* --values=- <<'VALUES'\n[^]*note: ä\n[^]*\nVALUES$/,
+    /^kubectl get namespace [^\n]*\nhelm install team-a [^]* --values=- <<'VALUES'\n[^]*note: ä\n[^]*\nVALUES$/,
   )
   await user.click(await screen.findByRole('button', { name: /^How many/ }))
   await user.click(screen.getByRole('radio', { name: 'PowerShell' }))
@@ -226,4 +228,12 @@ test.each([
   })
   await openInstall({ ...named, overrides: { experimental: { deploy: { host: { manifestsTemplate } } } } })
   expect(screen.queryByText(/^Deleting the namespace loses all data/) !== null).toBe(isShown)
+})
+
+test('after forbidden lists, the trial is open and says why', async () => {
+  const result = parseKubectlOutput(forbiddenHostOutput)
+  assert(result.ok)
+  await openInstall({ ...named, host: result.facts })
+  await screen.findByText(/needs more rights than the role admin has/)
+  await screen.findByText(/whether you may create them/)
 })

@@ -88,7 +88,10 @@ function isStringPipedIntoCommand(write: FileWrite, command: ShellCommand): bool
  */
 function isHereDocumentOfCommand(write: FileWrite, command: ShellCommand): boolean {
   const startsBelowFirstLine = write.firstLineIndex > command.firstLineIndex
-  return startsBelowFirstLine && !startsTooLate(write, command)
+  if (startsBelowFirstLine) return !startsTooLate(write, command)
+  // PowerShell has the command in the line that closes the here-string.
+  const closingLineIndex = write.firstLineIndex + write.text.split('\n').length - 1
+  return closingLineIndex === command.firstLineIndex
 }
 
 /** A write that starts below the line that follows a command belongs to a later command. */

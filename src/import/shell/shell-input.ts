@@ -12,6 +12,8 @@ import {
 const dashOrPromptPattern = /^[-$>]$/
 /** Matches `echo` and `printf`, also with the `@` of a Makefile recipe. */
 const printProgramPattern = /^@?(?:echo|printf)$/
+/** PowerShell pipes a here-string from its last line: `'@ | helm install`. */
+const hereStringEndPattern = /^\s*["']@\s*$/
 /** Matches `$VALUES` and `"${VALUES}"`. */
 const soleVariablePattern = /^"?\$\{?\w+\}?"?$/
 
@@ -34,7 +36,7 @@ export function resolveInputSource(word: string, findVariable: ShellVariableLook
  * unknown, so it is named with a placeholder such as `${sops -d a.yaml}`.
  */
 export function findPrintedSource(command: string, findVariable: ShellVariableLookup): string | null {
-  const hasHereDocument = command.includes('<<')
+  const hasHereDocument = command.includes('<<') || hereStringEndPattern.test(command)
   if (hasHereDocument) return null
   const { words, stdinWord } = readShellWords(command, /* startOffset */ 0)
   const [program = '', ...argumentWords] = words.filter((word) => !dashOrPromptPattern.test(word))

@@ -22,11 +22,14 @@ import { type RunbookBlock, type RunbookSection, runbookBlock } from './write.ts
 // The runbook's section "Install": the files to save and the commands to run for the first installation.
 
 /** Returns null if the release exists already, or has no host cluster. */
-export function buildInstallSection(context: RunbookContext): RunbookSection | null {
+export function buildInstallSection(
+  context: RunbookContext,
+  { isRecovery = false } = {},
+): RunbookSection | null {
   const { config } = context
   if (config.release.isUpgrade) return null
   const isFleetMember = Boolean(getFleetIfSupported(config.cluster))
-  const installBlocks = isFleetMember ? [explainFleetInstall()] : buildInstallBlocks(context)
+  const installBlocks = isFleetMember ? [explainFleetInstall()] : buildInstallBlocks(context, isRecovery)
   if (!installBlocks) return null
   return { id: 'install', title: t`Install`, blocks: [...buildSecretFileWarning(context), ...installBlocks] }
 }
@@ -41,7 +44,7 @@ function explainFleetInstall(): RunbookBlock {
 /**
  * Returns the steps that install a single virtual cluster on a host cluster; null for other installations.
  */
-function buildInstallBlocks(context: RunbookContext): readonly RunbookBlock[] | null {
+function buildInstallBlocks(context: RunbookContext, isRecovery: boolean): readonly RunbookBlock[] | null {
   const { config, catalog, view } = context
   const installer = getConfiguredInstaller(config)
   const installMethod = installerSupportById[installer.tool].install
@@ -57,7 +60,15 @@ function buildInstallBlocks(context: RunbookContext): readonly RunbookBlock[] | 
   const { licenceBlocks, isNamespaceCreated } = planLicenceSetup(context, installer)
   const stages = buildInstallStages(
     installMethod,
-    { config, isNamespaceCreated, chart: catalog, files, manifests: view.manifests, stopsAtError: true },
+    {
+      config,
+      isNamespaceCreated,
+      usesCreateNamespaceFlag: isRecovery,
+      chart: catalog,
+      files,
+      manifests: view.manifests,
+      stopsAtError: true,
+    },
     isGitOps(installer),
   )
   const stageBlocks = stages.map(({ commands, note }) =>

@@ -6,7 +6,7 @@ import type { DeliveryRequest } from './request.ts'
 import type { SecretHandling } from './secrets.ts'
 
 interface Wanted extends Partial<
-  Pick<DeliveryRequest, 'kind' | 'ociChart' | 'shareLink' | 'secretChoicesByKey'>
+  Pick<DeliveryRequest, 'kind' | 'ociChart' | 'shareLink' | 'secretChoicesByKey' | 'shell'>
 > {
   readonly fleet?: Fleet
   readonly choice?: SecretHandling | undefined

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { joinScriptParts } from '../../core/exchange/installers/index.ts'
 import { applyPatch, defaultConfig, type Fleet, type Config } from '../../core/index.ts'
+import { importText } from '../../import/index.ts'
 import { delivered } from './deliver.fixture.ts'
 import type { Delivery } from './deliver.ts'
 
@@ -180,4 +181,21 @@ test.each(['helm', 'vcluster', 'terraform'] as const)('an opened file keeps its 
       new Set(['prod.yml']),
     )
   }
+})
+
+test.each([
+  ['posix', /^kubectl get namespace shop \|\| kubectl create namespace shop\nhelm install [^]*<<'VALUES'\n/],
+  [
+    'powershell',
+    /^kubectl get namespace shop; if .* \{ kubectl create namespace shop \}\n@'\n[^]*'@ \| helm install /,
+  ],
+] as const)('the command for %s creates the namespace first, and imports again', async (shell, pattern) => {
+  const release = { name: 'blue', namespace: 'shop', isUpgrade: false }
+  const command = commandsOf(delivered({ ...plain, release }, 'helm', { shell }), 'install')
+  expect(command).toMatch(pattern)
+  expect(await importText(command)).toMatchObject({
+    ok: true,
+    values: plain.overrides,
+    release: { name: 'blue', namespace: 'shop' },
+  })
 })

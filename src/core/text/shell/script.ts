@@ -17,8 +17,9 @@ export interface Script {
   readonly textAfterInput: string
 }
 
-/** Commands in POSIX syntax, of which the first reads `input` from its standard input. */
+/** Commands in POSIX syntax, of which one reads `input` from its standard input. */
 interface CommandsWithInput {
+  readonly earlierCommands?: string
   readonly readingCommand: string
   readonly input: string
   readonly laterCommands?: string
@@ -38,7 +39,7 @@ export function buildShellScript(commands: string, shell: Shell): Script {
 }
 
 /**
- * Builds a script that passes a text to its first command. It stays POSIX if PowerShell cannot run the
+ * Builds a script that passes a text to one of its commands. It stays POSIX if PowerShell cannot run the
  * commands.
  */
 export function buildScriptWithInput(commands: CommandsWithInput, shell: Shell): Script {
@@ -47,11 +48,16 @@ export function buildScriptWithInput(commands: CommandsWithInput, shell: Shell):
 }
 
 /** Builds the POSIX form: `COMMAND <<'VALUES'`, the input, and `VALUES`. */
-function buildHereDocumentScript({ readingCommand, input, laterCommands = '' }: CommandsWithInput): Script {
+function buildHereDocumentScript({
+  earlierCommands = '',
+  readingCommand,
+  input,
+  laterCommands = '',
+}: CommandsWithInput): Script {
   const delimiter = pickDelimiter(input)
   return {
     shell: 'posix',
-    textBeforeInput: `${readingCommand} <<'${delimiter}'\n`,
+    textBeforeInput: joinNonEmptyLines(earlierCommands, `${readingCommand} <<'${delimiter}'\n`),
     input,
     textAfterInput: joinNonEmptyLines(delimiter, laterCommands),
   }
@@ -65,13 +71,20 @@ const onlyAsciiPattern = /^[\0-\x7f]*$/
  * commands.
  */
 function buildHereStringScript({
+  earlierCommands = '',
   readingCommand,
   input,
   laterCommands = '',
 }: CommandsWithInput): Script | null {
+  const convertedEarlierCommands = convertToPowershell(earlierCommands)
   const convertedReadingCommand = convertToPowershell(readingCommand)
   const convertedLaterCommands = convertToPowershell(laterCommands)
-  if (convertedReadingCommand === null || convertedLaterCommands === null) return null
+  if (
+    convertedEarlierCommands === null ||
+    convertedReadingCommand === null ||
+    convertedLaterCommands === null
+  )
+    return null
   // Windows PowerShell 5 passes text to programs as ASCII unless it is told otherwise
   // (`about_Preference_Variables`).
   const encodingStatement = onlyAsciiPattern.test(input)
@@ -79,7 +92,7 @@ function buildHereStringScript({
     : '$OutputEncoding = [Text.UTF8Encoding]::new()\n'
   return {
     shell: 'powershell',
-    textBeforeInput: `${encodingStatement}@'\n`,
+    textBeforeInput: joinNonEmptyLines(convertedEarlierCommands, `${encodingStatement}@'\n`),
     input,
     textAfterInput: joinNonEmptyLines(`'@ | ${convertedReadingCommand}`, convertedLaterCommands),
   }

@@ -216,7 +216,7 @@ function buildReinstallBlocks(context: RunbookContext): readonly RunbookBlock[] 
     wrapper !== undefined || isRendered || areInputsKnown === false || valuesFiles.length > 1
   const installBlocks = hasMoreInputs
     ? [runbookBlock.text(t`Install it in your usual way, with all its files.`)]
-    : (buildInstallSection({ ...context, config })?.blocks ?? [])
+    : (buildInstallSection({ ...context, config }, { isRecovery: true })?.blocks ?? [])
   return [
     runbookBlock.text(
       t`Use the same name, namespace, version and values as before. If you, Argo CD or Flux have already installed it, only wait for the pods.`,

@@ -4,6 +4,7 @@ import { getFleetValuesFilesField } from '../fleet/cluster-files.ts'
 import { writeFleetScript } from '../fleet/loop.ts'
 import { createPullRequestWorkflowWriter } from '../fleet/pull-request-workflow.ts'
 import type { InstallerScriptCommands } from '../fleet/writer.ts'
+import { listCreateNamespaceCommands } from '../shared/apply.ts'
 import { buildChartArguments, buildHelmInstallOrUpgradeWithOptions } from '../shared/commands.ts'
 import { buildReplicasOption } from '../shared/first-member.ts'
 import { createValuesFileInstallCommands, type InstallCommands } from '../shared/install-files.ts'
@@ -17,13 +18,18 @@ import { listInstallWarnings } from '../shared/install-warnings.ts'
 
 const installCommands: InstallCommands = {
   ...createValuesFileInstallCommands(
-    ({ config, chart }, valuesOptions) =>
+    ({ config, chart, usesCreateNamespaceFlag = false }, valuesOptions) =>
       buildHelmInstallOrUpgradeWithOptions(
         config.release,
         toChartWithRepositoryUrl(config, chart),
         valuesOptions,
+        { createsNamespace: usesCreateNamespaceFlag },
       ).text,
   ),
+  prepare: ({ config, isNamespaceCreated, usesCreateNamespaceFlag }) =>
+    isNamespaceCreated || usesCreateNamespaceFlag
+      ? []
+      : listCreateNamespaceCommands(config.release, formatCommandText),
   // With embedded etcd, the release starts with 1 replica, and this second command scales it up. It uses
   // `--reuse-values`, because the first command may have read the values from standard input, so there may be
   // no file.

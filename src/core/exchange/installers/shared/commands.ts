@@ -67,7 +67,9 @@ export function buildHelmInstallOrUpgrade(
   ...valuesFiles: readonly ShellWord[]
 ): PrintedCommand {
   const filesOrDefault = valuesFiles.length > 0 ? valuesFiles : ['values.yaml']
-  return buildHelmInstallOrUpgradeWithOptions(release, chart, buildValuesFileOptions(...filesOrDefault))
+  return buildHelmInstallOrUpgradeWithOptions(release, chart, buildValuesFileOptions(...filesOrDefault), {
+    createsNamespace: true,
+  })
 }
 
 /**
@@ -78,6 +80,7 @@ export function buildHelmInstallOrUpgradeWithOptions(
   release: Release,
   chart: ChartVersionOrDetails,
   valuesOptions: readonly ShellOption[],
+  { createsNamespace }: { readonly createsNamespace: boolean },
 ): PrintedCommand {
   if (release.isUpgrade) {
     return buildShellCommand(
@@ -90,7 +93,7 @@ export function buildHelmInstallOrUpgradeWithOptions(
     release.name,
     ...buildChartArguments(chart),
     ['--namespace', release.namespace],
-    ['--create-namespace'],
+    ...(createsNamespace ? [['--create-namespace'] as const] : []),
     ...valuesOptions,
   )
 }

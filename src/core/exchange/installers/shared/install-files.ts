@@ -30,6 +30,8 @@ export interface InstallContext {
    * An earlier step has created the namespace, because an object in it must exist before the installation.
    */
   readonly isNamespaceCreated?: boolean
+  /** Lets Helm create the namespace, for which it needs rights outside the namespace even if that exists. */
+  readonly usesCreateNamespaceFlag?: boolean
   /** The objects to install, if they are rendered yet. */
   readonly manifests: readonly Manifest[]
   /** Chains an installation of one stage with `&&`, which Windows PowerShell lacks. */
@@ -38,6 +40,8 @@ export interface InstallContext {
 
 /** How a tool installs its files. */
 export interface InstallCommands {
+  /** The commands that come before the first stage, and read no values. */
+  readonly prepare?: (context: InstallContext) => readonly string[]
   readonly install: (context: InstallContext) => readonly string[]
   /** Like `install`, but with 1 replica of the control plane: the first stage for embedded etcd. */
   readonly installFirstEtcdMember: (context: InstallContext) => readonly string[]
@@ -118,14 +122,17 @@ export function buildInstallStages(
   followsGit = false,
 ): readonly InstallStage[] {
   const etcdMembers = findNewEtcdMembers(context.manifests, context.config.release)
+  const preparations = toolCommands.prepare?.(context) ?? []
   if (!etcdMembers) {
-    const commands = toolCommands.install(context).join(context.stopsAtError ? ' &&\n' : '\n')
+    const commands = [...preparations, ...toolCommands.install(context)].join(
+      context.stopsAtError ? ' &&\n' : '\n',
+    )
     return [{ commands, note: toolCommands.describeExpectedResult() }]
   }
   const { statefulSetRef, count: memberCount } = etcdMembers
 
   const firstStage = {
-    commands: listFirstMemberCommands(toolCommands, context, statefulSetRef).join('\n'),
+    commands: [...preparations, ...listFirstMemberCommands(toolCommands, context, statefulSetRef)].join('\n'),
     note: t`Starts one etcd member. Several that start at the same time may form separate clusters.`,
   }
   const joinCommands = listJoinCommands(toolCommands, context, statefulSetRef, memberCount)

@@ -124,12 +124,21 @@ function chooseInstallNote(
 /** Matches a line break that ends a command, because the line does not end with a backslash. */
 const commandEndPattern = /(?<! \\)\n/
 
-/** Passes the values in `stdinText`, if there are any, to the first command on its standard input. */
+/** Passes the values in `stdinText`, if there are any, to the command that reads its standard input. */
 function buildScriptWithValues(commands: string, stdinText: string | undefined, shell: Shell): Script {
   if (!stdinText) return buildShellScript(commands, shell)
-  const [firstCommand = '', ...laterCommands] = commands.split(commandEndPattern)
+  const allCommands = commands.split(commandEndPattern)
+  const readerIndex = Math.max(
+    0,
+    allCommands.findIndex((command) => /--values=-(?:\s|$)/.test(command)),
+  )
   return buildScriptWithInput(
-    { readingCommand: firstCommand, input: stdinText, laterCommands: laterCommands.join('\n') },
+    {
+      earlierCommands: allCommands.slice(0, readerIndex).join('\n'),
+      readingCommand: allCommands[readerIndex] ?? '',
+      input: stdinText,
+      laterCommands: allCommands.slice(readerIndex + 1).join('\n'),
+    },
     shell,
   )
 }

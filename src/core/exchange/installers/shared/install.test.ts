@@ -53,7 +53,8 @@ test('with Helm: check the cluster, install, see the pods, connect', async () =>
 
 test('a new virtual cluster never replaces a release', async () => {
   const [, helm] = await stepsOf('helm', available)
-  expect(helm?.commands).toMatch(/^helm install dev /)
+  expect(helm?.commands).toMatch(/^kubectl get namespace team \|\| .*\nhelm install dev /)
+  expect(helm?.commands).not.toContain('--create-namespace')
   const [, vcluster] = await stepsOf('vcluster', available)
   expect(vcluster?.commands).toMatch(/^vcluster create dev .*--connect=false/)
   for (const tool of ['vcluster', 'argo-cd', 'flux', 'cluster-api', 'manifests', 'kustomize'] as const) {
