@@ -16,7 +16,7 @@ import { collectValuesFileFacts } from './causes/file-facts.ts'
 import { identifyDiagnosedCluster } from './diagnosed-cluster.ts'
 import { selectCauses } from './select-causes.ts'
 import type { SubjectOfLine } from './evidence/subject.ts'
-import { buildAdmissionAnswer } from './admission/installation.ts'
+import { buildAdmissionAnswer, buildMissingRightsAnswer } from './admission/installation.ts'
 import { buildRestorePodAnswer } from './admission/restore-pod.ts'
 
 // Explains one problem. A problem is a symptom of one object in the pasted text, and that object is its
@@ -55,6 +55,7 @@ export function explainProblem(
   const { evidence: parsedOutput } = outputWithClusters
   const mainAnswer = replaceCheckIfAlreadyPasted(
     buildRestorePodAnswer(causes.mainCause, investigation, fileFacts) ??
+      buildMissingRightsAnswer(causes.mainCause, investigation, fileFacts) ??
       buildAdmissionAnswer(causes.mainCause, investigation, fileFacts) ??
       buildCauseAnswer(causes.mainCause, investigation, fileFacts),
     generalCommand,

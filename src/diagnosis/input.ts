@@ -48,5 +48,7 @@ interface ValuesAnalysis {
   /** The overrides merged with the chart defaults. */
   readonly effectiveValues: JsonObject
   readonly manifests: readonly Manifest[]
+  /** Renders the same chart with other values. Returns none if it rejects them. */
+  readonly renderManifests?: (values: JsonObject) => readonly Manifest[]
   readonly findings: readonly Pick<Finding, 'rule' | 'paths' | 'title' | 'message' | 'traits'>[]
 }

@@ -10,6 +10,7 @@ import {
 } from '../../core/index.ts'
 import { initialConfig } from '../base/state/initial-config.ts'
 import { getWizardState } from '../base/state/store.ts'
+import { renderConfigManifests } from '../base/state/wizard-state.ts'
 
 // Builds the input of a diagnosis on the Troubleshoot page: the pasted text, and what the page knows about
 // the virtual cluster.
@@ -71,6 +72,7 @@ function pickValuesAnalysis(view: DerivedView): NonNullable<DiagnosisInput['valu
   return {
     effectiveValues: view.effectiveValues,
     manifests: view.manifests,
+    renderManifests: (overrides) => renderConfigManifests({ ...getWizardState().config, overrides }),
     findings: allFindings.map(({ rule, paths, title, message, traits = {} }) => ({
       rule,
       paths,

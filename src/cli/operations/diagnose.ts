@@ -1,5 +1,5 @@
 import { describeUnreadyPods } from '../../core/cluster/host/index.ts'
-import { derive } from '../../core/derive.ts'
+import { derive, deriveManifests } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject, type LoadedChart, deriveTopology } from '../../core/index.ts'
 import type { ImportedRelease } from '../../import/index.ts'
 import {
@@ -199,7 +199,11 @@ function renderAsNewInstallation(
   chart: LoadedChart,
   overrides: JsonObject,
 ): NonNullable<DiagnosisInput['valuesAnalysis']> {
-  return derive({ ...defaultConfig, chart: chart.catalog.minor, overrides }, chart, createCliDeriveOptions())
+  const config = { ...defaultConfig, chart: chart.catalog.minor, overrides }
+  return {
+    ...derive(config, chart, createCliDeriveOptions()),
+    renderManifests: (values) => deriveManifests({ ...config, overrides: values }, chart),
+  }
 }
 
 /**

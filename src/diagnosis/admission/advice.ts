@@ -14,6 +14,7 @@ import { maskSecrets } from '../mask-secrets.ts'
 import { type SettingAtFault, type SettingVersionsLookup, buildSettingAtFault } from '../setting.ts'
 import type { RepairStep } from '../symptoms/symptom.ts'
 import { findAdmissionCause } from './causes.ts'
+import { adviseOnMissingRights, type RightsStep } from './missing-rights.ts'
 import { claimDemands, podDemands } from './policy-demands.ts'
 import {
   type RuleRemedy,
@@ -49,7 +50,7 @@ interface AdviceOptions {
 }
 
 type ReleaseFacts = Pick<Violation, 'values' | 'chartMinor'> & AdviceOptions
-type OwnedRemedy = RuleRemedy & { readonly owner: string }
+type OwnedRemedy = RuleRemedy & { readonly owner: string } & Pick<RightsStep, 'settingPath'>
 
 export function adviseOnRejections(
   rejections: readonly Rejection[],
@@ -72,6 +73,8 @@ export function adviseOnRejections(
     )
     .map(({ part }): Rejection => ({ text: restrictedFields, part, kind: 'pod' }))
   const remedies = [...rejections, ...laterRejections].flatMap((rejection): readonly OwnedRemedy[] => {
+    const rightsSteps = adviseOnMissingRights(rejection.text, input)
+    if (rightsSteps.length > 0) return rightsSteps.map((step) => ({ ...step, owner: '' }))
     const { advice } = findAdmissionCause(rejection.text)
     if (advice) return [{ owner: '', text: advice() }]
     const pod = pods.find(({ part }) => part === rejection.part && part !== 'other')
@@ -85,7 +88,9 @@ export function adviseOnRejections(
       (remedy) => ({ ...remedy, owner }),
     )
   })
-  const path = remedies.find((remedy) => 'path' in remedy)?.path
+  const path =
+    remedies.find((remedy) => 'path' in remedy)?.path ??
+    remedies.find(({ settingPath }) => settingPath)?.settingPath
   return {
     steps: groupRemedies(remedies).map(buildStep),
     setting: path
@@ -127,9 +132,15 @@ function listRemedies(
     const words = exactDemands ? text : removeNames(text)
     const demands = (exactDemands ?? policyDemands).filter(({ pattern }) => pattern.test(words))
     if (demands.length === 0 && otherContextDemand.pattern.test(text)) demands.push(otherContextDemand)
-    if (demands.length === 0 || part === 'role')
+    if (part === 'role' || part === 'limits')
       return [
-        { text: t`No setting is known for this rule. Ask an administrator how to meet it: ${quote(text)}` },
+        { text: t`No setting is known for this rule. Ask an administrator for an exemption: ${quote(text)}` },
+      ]
+    if (demands.length === 0)
+      return [
+        {
+          text: t`No setting is known for this rule. If it demands labels, a registry or a security context, try “Policies of the host” in the wizard’s step Pods and images. Otherwise, ask an administrator for an exemption: ${quote(text)}`,
+        },
       ]
     if (part === null)
       return [
@@ -174,6 +185,7 @@ function describeOwner({ part, workload }: Rejection): string {
     coredns: 'CoreDNS',
     backup: t`Backup job`,
     role: 'Role',
+    limits: t`Quota or LimitRange`,
     other,
   }
   return part ? owners[part] : ''

@@ -8,7 +8,9 @@ import { classifyKind, denialPattern, findDeniedObject, takeErrorLines } from '.
 import { type SubjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import { type Rejection, adviseOnRejections } from './advice.ts'
 import { joinErrorLines } from './join-error.ts'
+import { adviseOnMissingRights, readDeniedRequest } from './missing-rights.ts'
 import { findNamedContainers, findPartByContainer } from './violation.ts'
+import { buildSettingAtFault } from '../setting.ts'
 import { t } from '../../i18n/index.ts'
 
 // Gives the denials of a real installation the advice of the trial.
@@ -48,6 +50,38 @@ export function buildAdmissionAnswer(
       : t`The host may also reject pods that are created later, such as CoreDNS. The trial (render --trial) tests them all.`,
   )
   return { ...answer, notes, setting, rule: setting ? answer.rule : null }
+}
+
+/** Returns null unless the cause is that the installing account lacks rights. */
+export function buildMissingRightsAnswer(
+  likelyCause: LikelyCause,
+  investigation: ProblemInvestigation,
+  fileFacts: ValuesFileFacts,
+): CauseAnswer | null {
+  const { input, outputWithClusters, problemDetails, diagnosedCluster, referenceData } = investigation
+  const { symptom, lineIndex } = problemDetails.problem
+  const { cause } = likelyCause
+  if (!['account-cannot-create', 'grant-more-than-held'].includes(symptom.id) || !cause.steps) return null
+  const error = joinErrorLines(takeErrorLines(outputWithClusters.evidence.allLines, lineIndex))
+  const steps = adviseOnMissingRights(
+    error,
+    diagnosedCluster.mayDifferFromRequested ? { values: null } : input,
+  )
+  if (steps.length === 0) return null
+  const request = readDeniedRequest(error)
+  const scopeOption = request?.isClusterWide ? '' : ' --namespace=$NS'
+  const check = request && {
+    checkCommand: `kubectl auth can-i ${request.verb} ${request.resource}${scopeOption}`,
+    outputIfConfirmed: 'The answer is "no".',
+  }
+  const answer = buildCauseAnswer(
+    { ...likelyCause, cause: { ...cause, ...check, steps } },
+    investigation,
+    fileFacts,
+  )
+  const path = steps.find(({ settingPath }) => settingPath)?.settingPath
+  const setting = path ? buildSettingAtFault(path, fileFacts.values, referenceData.findSettingVersions) : null
+  return { ...answer, setting }
 }
 
 const maxExaminedDenials = 50

@@ -71,5 +71,6 @@ export function classifyKind(kind = ''): TrialObjectKind | null {
   if (/^pods?$/i.test(kind)) return 'pod'
   if (/^(?:persistentvolume)?claims?$/i.test(kind)) return 'claim'
   if (/^(?:cluster)?roles?$/i.test(kind)) return 'role'
+  if (/^(?:resourcequota|limitrange)s?$/i.test(kind)) return 'limits'
   return /^(?:deployment|(?:stateful|daemon|replica)set|(?:cron)?job)s?$/i.test(kind) ? 'workload' : null
 }

@@ -177,6 +177,7 @@ function describeObjects(release: string, rejections: readonly Rejection[]): str
 function describeObject({ part, kind }: Rejection): string {
   if (part === null) return t`an object`
   if (part === 'role') return t`a Role or ClusterRole`
+  if (part === 'limits') return t`a quota or LimitRange`
   const owners = {
     'control-plane': t`the control plane`,
     etcd: 'etcd',

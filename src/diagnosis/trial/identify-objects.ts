@@ -1,5 +1,7 @@
 import { type TrialDraft, listTrialDrafts } from '../../core/cluster/topology/trial/objects.ts'
 import type { Rejection } from '../admission/advice.ts'
+import { readDeniedRequest } from '../admission/missing-rights.ts'
+import { classifyKind } from '../evidence/denials.ts'
 import { findPartByContainer } from '../admission/violation.ts'
 import type { DiagnosisInput } from '../input.ts'
 import type { TrialAnswer, TrialEntry } from './read-answer.ts'
@@ -19,7 +21,7 @@ export function identifyRejectedObjects(
     ? listTrialDrafts({ manifests: valuesAnalysis.manifests, values: valuesAnalysis.effectiveValues })
     : []
   const ownLayouts = keepFittingLayouts([ownLayout], answer)
-  const layouts = ownLayouts.length > 0 ? ownLayouts : keepFittingLayouts(listUsualLayouts(), answer)
+  const layouts = ownLayouts.length > 0 ? ownLayouts : keepFittingLayouts(listUsualLayouts(answer), answer)
   const positions = listRejectedPositions(answer)
   return answer.rejections.map((entry, index) => {
     const position = entry.name?.position ?? positions[index] ?? 0
@@ -33,8 +35,10 @@ export function identifyRejectedObjects(
   })
 }
 
-const findPartInText = (text: string): Rejection['part'] =>
-  /resource "(?:cluster)?roles"/.test(text) ? 'role' : findPartByContainer(text)
+function findPartInText(text: string): Rejection['part'] {
+  const kind = classifyKind(readDeniedRequest(text)?.resource)
+  return kind === 'role' || kind === 'limits' ? kind : findPartByContainer(text)
+}
 
 /** Empty unless there is one error for each object that is not listed, and the named ones are in place. */
 function listRejectedPositions({ listed, rejections, total }: TrialAnswer): readonly number[] {
@@ -58,8 +62,13 @@ function keepFittingLayouts(
       const slot = name && layout[name.position - 1]
       return !slot || (slot.part === name.part && (kind ?? slot.kind) === slot.kind)
     })
-  // The trials of 1.9.0 have no workloads.
-  return layouts.flatMap((layout) => [layout, layout.filter(({ kind }) => kind !== 'workload')]).filter(fits)
+  // The trials of 1.10.0 have no limits, and those of 1.9.0 no workloads either.
+  return layouts
+    .flatMap((layout) => {
+      const withoutLimits = layout.filter(({ kind }) => kind !== 'limits')
+      return [layout, withoutLimits, withoutLimits.filter(({ kind }) => kind !== 'workload')]
+    })
+    .filter(fits)
 }
 
 const listForms = (part: Slot['part']): readonly Layout[] => [
@@ -71,7 +80,10 @@ const listForms = (part: Slot['part']): readonly Layout[] => [
 ]
 
 /** Without the values, a position counts if it has the same object in each of these that fits the answer. */
-function listUsualLayouts(): readonly Layout[] {
+function listUsualLayouts({ listed, rejections }: TrialAnswer): readonly Layout[] {
+  const limits = [...listed, ...rejections]
+    .filter(({ name, text }) => (name?.part ?? findPartInText(text)) === 'limits')
+    .map((): Slot => ({ part: 'limits', kind: 'limits' }))
   const role: Slot = { part: 'role', kind: 'role' }
   const choices: readonly (readonly Layout[])[] = [
     listForms('control-plane'),
@@ -88,6 +100,7 @@ function listUsualLayouts(): readonly Layout[] {
         layout
           .filter(({ part, kind }) => kind === 'pod' && part !== 'coredns')
           .map(({ part }) => ({ part, kind: 'workload' })),
+        limits,
       ),
     )
 }

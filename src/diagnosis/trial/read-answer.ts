@@ -32,7 +32,7 @@ export interface TrialAnswer {
 }
 
 const createdPattern =
-  /(?:^|\s)(?<kind>pod|persistentvolumeclaim|[a-z]+(?=\.))(?:\.apps|\.batch|\.rbac\.authorization\.k8s\.io)?\/[a-z\d-]+(?: c|\s*$)/
+  /(?:^|\s)(?<kind>pod|persistentvolumeclaim|resourcequota|limitrange|[a-z]+(?=\.))(?:\.apps|\.batch|\.rbac\.authorization\.k8s\.io)?\/[a-z\d-]+(?: c|\s*$)/
 
 /** Several runs of a large release, but not a whole log. */
 const maxEntries = 300

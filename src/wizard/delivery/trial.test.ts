@@ -43,28 +43,31 @@ assert(trial)
 const command = joinScriptParts(trial.dryRun)
 const objects = loadAll(command.trim().split('\n').slice(1, -1).join('\n')) as JsonObject[]
 const [controlPlane, etcd, claim, coredns] = objects
-const claimName = 'shop-trial-etcd-3of10'
+const claimName = 'shop-trial-etcd-3of12'
 
-test('the trial has a pod for each workload, their claims, the Roles, and then the workloads', () =>
+test('the trial has a pod for each workload, their claims, the Roles, the workloads, and then the limits', () =>
   expect(
     objects.map((object) => `${read.string(object, ['kind'])} ${read.string(object, ['metadata', 'name'])}`),
   ).toEqual([
-    'Pod shop-trial-control-plane-1of10',
-    'Pod shop-trial-etcd-2of10',
-    'PersistentVolumeClaim shop-trial-etcd-3of10',
-    'Pod shop-trial-coredns-4of10',
-    'Pod shop-trial-other-5of10',
-    'ClusterRole shop-trial-role-6of10',
-    'Role shop-trial-role-7of10',
-    'Deployment shop-trial-control-plane-8of10',
-    'StatefulSet shop-trial-etcd-9of10',
-    'CronJob shop-trial-other-10of10',
+    'Pod shop-trial-control-plane-1of12',
+    'Pod shop-trial-etcd-2of12',
+    'PersistentVolumeClaim shop-trial-etcd-3of12',
+    'Pod shop-trial-coredns-4of12',
+    'Pod shop-trial-other-5of12',
+    'ClusterRole shop-trial-role-6of12',
+    'Role shop-trial-role-7of12',
+    'Deployment shop-trial-control-plane-8of12',
+    'StatefulSet shop-trial-etcd-9of12',
+    'CronJob shop-trial-other-10of12',
+    'ResourceQuota shop-trial-limits-11of12',
+    'LimitRange shop-trial-limits-12of12',
   ]))
 
 test('created by mistake, the objects start, bind and match nothing', () => {
   for (const pod of [controlPlane, etcd, coredns]) expect(pod).toHaveProperty('spec.schedulingGates.0.name')
   expect(etcd).toHaveProperty('spec.volumes.0.persistentVolumeClaim.claimName', claimName)
   expect(claim).toHaveProperty('spec.selector.matchLabels')
+  expect(objects.slice(-2).map(({ spec }) => spec)).toEqual([{}, { limits: [] }])
   expect(controlPlane).toHaveProperty('metadata.labels', {
     app: 'wizard.trial',
     release: 'wizard.trial',
@@ -74,7 +77,7 @@ test('created by mistake, the objects start, bind and match nothing', () => {
 })
 
 test('created by mistake, the workloads start and bind nothing, and label what they create', () => {
-  const [deployment, statefulSet, job] = objects.slice(-3)
+  const [deployment, statefulSet, job] = objects.slice(-5)
   for (const workload of [deployment, statefulSet]) {
     const labels = {
       'vcluster-wizard/trial': 'shop',

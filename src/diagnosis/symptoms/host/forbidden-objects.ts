@@ -40,6 +40,9 @@ const installationForbiddenPattern = new RegExp(
 const listInAllNamespacesPattern =
   /cannot (?:list|watch) resource "(?!cluster)\w+" in API group "[\w.]*" at the cluster scope/
 
+const namespaceDenialPattern = /cannot (?:create|get|patch) resource "namespaces"/
+const quotaDenialPattern = /cannot (?:create|patch|update|delete) resource "(?:resourcequotas|limitranges)"/
+
 /** Match an API group of Kubernetes itself, which no CRD provides: `in version "policy/v1beta1"`. */
 const builtInApiGroupPatterns = [
   /in version "(?:apps|autoscaling|batch|extensions|policy)\//,
@@ -133,7 +136,10 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
     rankedAs: 'rejected-object',
     alsoOccursWithoutVcluster: true,
     mayComeFromEitherApiServer: true,
-    patterns: [installationForbiddenPattern],
+    patterns: [
+      installationForbiddenPattern,
+      /(?:INSTALLATION|UPGRADE) FAILED: .{0,500}is forbidden: User "[^"]{1,253}" cannot \w+ resource/,
+    ],
     meaning: 'This account lacks a right in the cluster.',
     causes: [
       {
@@ -161,20 +167,28 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
         ],
       },
       {
-        title: 'The CLI wants to create the namespace',
-        supportingPatterns: [/cannot (?:create|get) resource "namespaces"/],
+        title: 'The installer wants to create the namespace, even if it exists',
+        supportingPatterns: [namespaceDenialPattern],
         checkCommand: 'kubectl auth can-i create namespaces',
         outputIfConfirmed: 'The answer is "no". The vcluster CLI always passes --create-namespace to Helm.',
         steps: [
           {
-            text: 'Ask an administrator to create the namespace. Then install with Helm, which does not need to create it.',
+            text: 'Ask an administrator to create the namespace, unless it exists. Then install with Helm, without --create-namespace.',
           },
         ],
       },
       {
-        title: 'Your account has no role in this namespace',
-        excludingPatterns: [/at the cluster scope/],
+        title: 'Your account has no role with this right in the namespace',
+        excludingPatterns: [/at the cluster scope/, namespaceDenialPattern, quotaDenialPattern],
         checkCommand: 'kubectl auth can-i create statefulsets --namespace=$NS',
+        outputIfConfirmed: 'The answer is "no".',
+        steps: [{ text: 'Ask an administrator for a role in the namespace $NS.' }],
+      },
+      {
+        title: 'Even the role admin may not write quotas or LimitRanges',
+        supportingPatterns: [quotaDenialPattern],
+        excludingPatterns: [/cannot (?:get|list|watch) resource/],
+        checkCommand: 'kubectl auth can-i create resourcequotas --namespace=$NS',
         outputIfConfirmed: 'The answer is "no".',
         steps: [{ text: 'Ask an administrator for a role in the namespace $NS.' }],
       },

@@ -30,6 +30,11 @@ export function preventBinding(claim: JsonObject): JsonObject {
   return { metadata: read.object(claim, ['metadata']), spec: { ...spec, selector } }
 }
 
+export const removeLimits = (quotaOrRange: JsonObject): JsonObject => ({
+  ...omitKeys(quotaOrRange, ['status']),
+  spec: quotaOrRange['kind'] === 'LimitRange' ? { limits: [] } : {},
+})
+
 export interface TrialIdentity {
   readonly release: string
   /** All selectors of the real release. */

@@ -1,4 +1,4 @@
-import { type ReleasePart, releaseParts } from '../resources/part-settings.ts'
+import { releaseParts } from '../resources/part-settings.ts'
 import { t } from '../../../../i18n/index.ts'
 
 // The names of the trial's objects, such as `shop-trial-etcd-2of6`. kubectl's answer contains little else, so
@@ -6,13 +6,15 @@ import { t } from '../../../../i18n/index.ts'
 
 export interface TrialName {
   readonly release: string
-  readonly part: ReleasePart | 'role'
+  readonly part: (typeof trialParts)[number]
   /** From 1. The pod of the control plane comes first. */
   readonly position: number
   readonly total: number
 }
 
-export type TrialObjectKind = 'pod' | 'workload' | 'claim' | 'role'
+export type TrialObjectKind = 'pod' | 'workload' | 'claim' | 'role' | 'limits'
+
+export const trialParts = [...releaseParts, 'role', 'limits'] as const
 
 export const trialLabelKey = 'vcluster-wizard/trial'
 
@@ -32,14 +34,14 @@ export const isTrialOfRelease = (name: TrialName, release: string): boolean =>
 
 /** Workloads come first, because they would replace their deleted pods and claims. */
 export const trialResources =
-  'deployments,statefulsets,daemonsets,replicasets,cronjobs,jobs,pods,persistentvolumeclaims,roles,clusterroles'
+  'deployments,statefulsets,daemonsets,replicasets,cronjobs,jobs,pods,persistentvolumeclaims,roles,clusterroles,resourcequotas,limitranges'
 
 const namePattern =
   /(?<![a-z\d-])(?<release>[a-z\d][a-z\d-]{0,62})-trial-(?<part>[a-z-]{4,13})-(?<position>\d{1,4})of(?<total>\d{1,4})\b/
 
 export function findTrialName(text: string): TrialName | null {
   const { release = '', ...groups } = namePattern.exec(text)?.groups ?? {}
-  const part = ([...releaseParts, 'role'] as const).find((name) => name === groups['part'])
+  const part = trialParts.find((name) => name === groups['part'])
   const [position, total] = [Number(groups['position']), Number(groups['total'])]
   return part && position >= 1 && position <= total ? { release, part, position, total } : null
 }

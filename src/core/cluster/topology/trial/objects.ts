@@ -3,11 +3,16 @@ import { type Workload, listObjectsOfManifests } from '../workloads.ts'
 import type { Manifest } from '../../../chart/render/chart.ts'
 import type { Release } from '../../../config.ts'
 import { type RenderedInstallation, resolveSyncedCorednsImage } from '../images/images.ts'
-import { type TrialName, type TrialObjectKind, formatTrialName, formatTrialWorkloadName } from './names.ts'
+import {
+  type TrialName,
+  type TrialObjectKind,
+  formatTrialName,
+  formatTrialWorkloadName,
+  trialParts,
+} from './names.ts'
 import { addDefaultResources } from '../resources/pod-resources.ts'
 import { type HostPod, listHostPods } from '../pods/host-pods.ts'
 import { getAtPath, read, setAtPath } from '../../../text/values/tree.ts'
-import { releaseParts } from '../resources/part-settings.ts'
 import { isInReleaseNamespace } from '../resources/quota-usage.ts'
 import { listBackupVolumeClaims } from '../host-manifests.ts'
 import {
@@ -18,6 +23,7 @@ import {
   listSelectors,
   omitKeys,
   preventBinding,
+  removeLimits,
 } from './inert.ts'
 import { resolveNamespaceLimits } from '../resources/namespace-limits.ts'
 
@@ -135,6 +141,8 @@ export function listTrialDrafts({
     if (pod) return draftWorkload(pod, source)
     if (kind === 'PersistentVolumeClaim')
       return [{ part: 'other', kind: 'claim', source, object: buildClaim(object) }]
+    if (kind === 'ResourceQuota' || kind === 'LimitRange')
+      return [{ part: 'limits', kind: 'limits', source, object: removeLimits(object) }]
     const isRole = /^(Cluster)?Role$/.test(kind) && read.string(object, ['apiVersion']).startsWith('rbac.')
     return isRole ? [{ part: 'role', kind: 'role', source, object }] : []
   })
@@ -156,11 +164,11 @@ export function listTrialDrafts({
   return drafts.filter(canBeSent).toSorted((a, b) => rankDraft(a) - rankDraft(b))
 }
 
-const partOrder = [...releaseParts, 'role']
-
-/** Workloads come last, so that all other objects have the same position as in the trials of 1.9.0. */
-const rankDraft = ({ part, kind }: TrialDraft): number =>
-  partOrder.indexOf(part) + (kind === 'workload' ? partOrder.length : 0)
+/** Objects that a release has added come last, so that the others keep their positions in earlier trials. */
+function rankDraft({ part, kind }: TrialDraft): number {
+  const isAddedLater = kind === 'workload' || kind === 'limits'
+  return trialParts.indexOf(part) + (isAddedLater ? trialParts.length : 0)
+}
 
 function buildPod(workload: Workload, objects: readonly JsonObject[]): JsonObject {
   const { kind, object, podSpec, containers, initContainers, claimTemplates, podLabels } = workload
