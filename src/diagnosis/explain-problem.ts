@@ -14,9 +14,14 @@ import { warnIfAboutOtherCluster } from './notes.ts'
 import type { ObservedProblem } from './causes/problems.ts'
 import { collectValuesFileFacts } from './causes/file-facts.ts'
 import { identifyDiagnosedCluster } from './diagnosed-cluster.ts'
+import { avoidCreatingOwnObjects } from './own-objects.ts'
 import { selectCauses } from './select-causes.ts'
 import type { SubjectOfLine } from './evidence/subject.ts'
-import { buildAdmissionAnswer, buildMissingRightsAnswer } from './admission/installation.ts'
+import {
+  buildAdmissionAnswer,
+  buildMissingRightsAnswer,
+  buildTenantLimitsAnswer,
+} from './admission/installation.ts'
 import { buildRestorePodAnswer } from './admission/restore-pod.ts'
 
 // Explains one problem. A problem is a symptom of one object in the pasted text, and that object is its
@@ -50,13 +55,14 @@ export function explainProblem(
 
   // 2. Select the possible causes, and build an answer for each.
   const fileFacts = collectValuesFileFacts(investigation)
-  const causes = selectCauses(investigation, fileFacts)
+  const causes = avoidCreatingOwnObjects(selectCauses(investigation, fileFacts), investigation)
   const generalCommand = suggestGeneralCommand(investigation)
   const { evidence: parsedOutput } = outputWithClusters
   const mainAnswer = replaceCheckIfAlreadyPasted(
     buildRestorePodAnswer(causes.mainCause, investigation, fileFacts) ??
       buildMissingRightsAnswer(causes.mainCause, investigation, fileFacts) ??
       buildAdmissionAnswer(causes.mainCause, investigation, fileFacts) ??
+      buildTenantLimitsAnswer(causes.mainCause, investigation, fileFacts) ??
       buildCauseAnswer(causes.mainCause, investigation, fileFacts),
     generalCommand,
     parsedOutput,

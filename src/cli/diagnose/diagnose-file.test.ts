@@ -211,3 +211,37 @@ test.each([
   const { out } = await tryRun(['diagnose', '--chart', chart], { '-': text })
   expect(out.includes('Upgrade vCluster to')).toBe(isAffected)
 })
+
+const event = (pod: string, message: string): string => `1m  Warning  Failed  pod/${pod}  ${message}`
+const unmounted = (volume: string, secret: string): string =>
+  `MountVolume.SetUp failed for volume "${volume}" : secret "${secret}" not found`
+
+test.each([
+  { text: unmounted('certs', 'blue-certs'), saysCreate: false },
+  { text: unmounted('certs', 'green-certs'), saysCreate: false },
+  { text: event('ci-7b6fd44687-abcde', unmounted('login', 'vc-blue')), saysCreate: false },
+  { text: event('blue-0', unmounted('vcluster-config', 'vc-config-blue')), saysCreate: false },
+  { text: ofWorkload('Error: secret "db-x-shop-x-blue" not found'), saysCreate: false },
+  { text: event('web-7b6fd44687-abcde', unmounted('certs', 'web-certs')), saysCreate: true },
+  { text: event('blue-0', unmounted('login', 'vc-database')), saysCreate: true },
+])('advice to create the object: $saysCreate for $text', async ({ text, saysCreate }) => {
+  const { out, first } = await diagnose(text, {})
+  expect(/Create the (?:object|named)/.test(out)).toBe(saysCreate)
+  expect(first?.never.join().includes('Do not create')).toBe(!saysCreate)
+})
+
+test.each([
+  ['platform', 'The host cluster lacks this priority class'],
+  ['gold', 'The workload uses a priority class that its cluster lacks'],
+])('the missing priority class %s', async (name, title) => {
+  const values = { controlPlane: { statefulSet: { scheduling: { priorityClassName: 'platform' } } } }
+  expect((await diagnose(`no PriorityClass with name ${name} was found`, values)).titles[0]).toBe(title)
+})
+
+test.each([
+  { rule: 'container <web> has no resource limits', path: ['policies', 'limitRange', 'enabled'] },
+  { rule: 'container <web> cpu limit <9> is higher than the maximum', path: undefined },
+])("a tenant's pod under the rule $rule", async ({ rule, path }) => {
+  const denial = `admission webhook "gate.example" denied the request: [a] ${rule}`
+  expect((await diagnose(notSynced(denial), {})).first?.setting?.path).toEqual(path)
+})

@@ -9,8 +9,11 @@ import { type SubjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import { type Rejection, adviseOnRejections } from './advice.ts'
 import { joinErrorLines } from './join-error.ts'
 import { adviseOnMissingRights, readDeniedRequest } from './missing-rights.ts'
-import { findNamedContainers, findPartByContainer } from './violation.ts'
+import { findNamedContainers, findPartByContainer, removeNames, splitViolations } from './violation.ts'
 import { buildSettingAtFault } from '../setting.ts'
+import { demandsAnyResources } from './policy-demands.ts'
+import { policyEnabledPaths } from '../../core/cluster/topology/resources/resources.ts'
+import { read } from '../../core/text/values/tree.ts'
 import { t } from '../../i18n/index.ts'
 
 // Gives the denials of a real installation the advice of the trial.
@@ -50,6 +53,33 @@ export function buildAdmissionAnswer(
       : t`The host may also reject pods that are created later, such as CoreDNS. The trial (render --trial) tests them all.`,
   )
   return { ...answer, notes, setting, rule: setting ? answer.rule : null }
+}
+
+/** Returns null unless a policy of the host rejects a tenant's pod for missing requests or limits. */
+export function buildTenantLimitsAnswer(
+  likelyCause: LikelyCause,
+  investigation: ProblemInvestigation,
+  fileFacts: ValuesFileFacts,
+): CauseAnswer | null {
+  const { symptom, subject, lineIndex } = investigation.problemDetails.problem
+  if (!['webhook-denies', 'admission-policy-denies'].includes(symptom.id)) return null
+  const error = joinErrorLines(takeErrorLines(investigation.outputWithClusters.evidence.allLines, lineIndex))
+  // The LimitRange is on the host cluster, so it does not satisfy a policy inside the virtual cluster.
+  const isSyncedPod =
+    /Error syncing|SyncError|pod-syncer|\w-x-[\w-]+-x-\w/.test(error) || subject.name?.includes('-x-')
+  const lacksResources = splitViolations(error).some((rule) => demandsAnyResources(removeNames(rule)))
+  const path = policyEnabledPaths.limitRange
+  if (!isSyncedPod || !lacksResources || read.isTrue(fileFacts.effectiveValues, path)) return null
+  const steps = [
+    {
+      text: t`Set the requests and limits in the workload, or set policies.limitRange.enabled to true, which adds defaults to every pod. That also enables the quota, unless policies.resourceQuota.enabled is false.`,
+    },
+    ...(likelyCause.cause.steps ?? []).filter((step) => !step.isFallbackAdvice),
+  ]
+  return {
+    ...buildCauseAnswer({ ...likelyCause, cause: { ...likelyCause.cause, steps } }, investigation, fileFacts),
+    setting: buildSettingAtFault(path, fileFacts.values, investigation.referenceData.findSettingVersions),
+  }
 }
 
 /** Returns null unless the cause is that the installing account lacks rights. */

@@ -68,11 +68,7 @@ function changeResources(violation: Violation): readonly RuleRemedy[] {
   )
   const hasFields = (container: JsonObject): boolean =>
     fields.every((field) => getAtPath(container, ['resources', ...field]))
-  if (
-    /(?:may|must|should|do) not \w+ (?:a )?cpu limit|cpu limits? (?:is|are) (?:not allowed|forbidden)/.test(
-      text,
-    )
-  )
+  if (noCpuLimitPattern.test(text))
     return remedyContainers(
       violation,
       (container) => !getAtPath(container, ['resources', 'limits', 'cpu']),
@@ -81,9 +77,7 @@ function changeResources(violation: Violation): readonly RuleRemedy[] {
         content: 'limits.cpu: null',
       }),
     )
-  const isAboutAmount =
-    /exceed|higher|lower|maximum|minimum|at most|equal|\bratio\b/.test(text) ||
-    (workload && listAllContainers(workload).every(hasFields))
+  const isAboutAmount = amountPattern.test(text) || (workload && listAllContainers(workload).every(hasFields))
   return remedyContainers(
     violation,
     (container) => !isAboutAmount && hasFields(container),
@@ -167,6 +161,21 @@ const blameTrial = (reason: string): RuleRemedy => ({
   isOnlyTrial: true,
 })
 
+const amountPattern = /exceed|higher|lower|maximum|minimum|at most|equal|\bratio\b/
+const noCpuLimitPattern =
+  /(?:may|must|should|do) not \w+ (?:a )?cpu limit|cpu limits? (?:is|are) (?:not allowed|forbidden)/
+
+/** Checks whether a rule only demands that requests or limits are set. */
+export const demandsAnyResources = (rule: string): boolean =>
+  resourcesDemand.pattern.test(rule) &&
+  ![amountPattern, noCpuLimitPattern].some((pattern) => pattern.test(rule.toLowerCase()))
+
+const resourcesDemand: Demand = {
+  pattern:
+    /\b(?:cpu|memory|ephemeral|resources?)\b.{0,30}\b(?:limit|request)s?\b|\b(?:limit|request)s?\b.{0,30}\b(?:cpu|memory|ephemeral)|requests and limits|(?:limits|requests) defined/i,
+  listRemedies: changeResources,
+}
+
 export const podDemands: readonly Demand[] = [
   ...securityDemands,
   defineImageDemand(
@@ -196,11 +205,7 @@ export const podDemands: readonly Demand[] = [
         }),
       ),
   },
-  {
-    pattern:
-      /\b(?:cpu|memory|ephemeral|resources?)\b.{0,30}\b(?:limit|request)s?\b|\b(?:limit|request)s?\b.{0,30}\b(?:cpu|memory|ephemeral)|requests and limits|(?:limits|requests) defined/i,
-    listRemedies: changeResources,
-  },
+  resourcesDemand,
   defineMetadataDemand('labels'),
   defineMetadataDemand('annotations'),
   {

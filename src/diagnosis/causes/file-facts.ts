@@ -19,6 +19,7 @@ export interface ValuesFileFacts {
   readonly values: JsonObject | null
   readonly effectiveValues: JsonObject | null
   readonly chartVersion: string | null
+  readonly errorLine: string
   /**
    * For an error such as `cannot list resource "nodes"`: true if the roles that the chart renders do grant
    * that permission, and false if they lack it.
@@ -55,6 +56,7 @@ export function collectValuesFileFacts(investigation: ProblemInvestigation): Val
     values,
     effectiveValues: analysis ? resolveAutoPolicies(analysis) : null,
     chartVersion: findChartVersion(investigation),
+    errorLine: getErrorLine(investigation),
     doRolesGrantPermission: doRolesGrantDeniedPermission(
       analysis?.manifests ?? [],
       getErrorLine(investigation),

@@ -1,4 +1,5 @@
 import { isInVersionRange, hasDefect } from '../../core/chart/facts/defects.ts'
+import { read, splitDottedPath } from '../../core/text/values/tree.ts'
 import type { Cause } from '../symptoms/symptom.ts'
 import { contradictsValues } from './conditions.ts'
 import { adaptConditionPaths, type ValuesFileFacts, listSettingsOfCause } from './file-facts.ts'
@@ -15,6 +16,7 @@ export function isRefuted(cause: Cause, fileFacts: ValuesFileFacts): boolean {
   return (
     isIrrelevantToFaultyComponent(cause, fileFacts) ||
     isRefutedByValues(cause, fileFacts) ||
+    isAboutOtherValue(cause, fileFacts) ||
     isRefutedByChartVersion(cause, fileFacts.chartVersion) ||
     isRefutedByPermissions(cause, fileFacts) ||
     isRefutedByLintRules(cause, fileFacts)
@@ -40,6 +42,12 @@ function isRefutedByValues({ requiredConditions = [] }: Cause, fileFacts: Values
   // Each condition gets the path of the equivalent setting. A condition without an equivalent is dropped.
   const conditions = adaptConditionPaths(requiredConditions, fileFacts.findPathInFaultyComponent)
   return conditions.some((condition) => contradictsValues(condition, overrides, fileFacts.effectiveValues))
+}
+
+function isAboutOtherValue({ quotedSettingPath }: Cause, fileFacts: ValuesFileFacts): boolean {
+  const path = quotedSettingPath && fileFacts.findPathInFaultyComponent(quotedSettingPath)
+  const value = path ? read.scalarAsString(fileFacts.values, splitDottedPath(path)) : ''
+  return value !== '' && !fileFacts.errorLine.split(/[^\w.-]+/).includes(value)
 }
 
 function isRefutedByChartVersion(cause: Cause, chartVersion: string | null): boolean {

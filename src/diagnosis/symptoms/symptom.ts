@@ -172,6 +172,8 @@ export interface Cause {
   readonly fixedInVersions?: readonly string[]
   /** The first release that has the bug of `fixedInVersions`. */
   readonly firstAffectedVersion?: string
+  /** The cause is ruled out if this setting has a value that the message does not contain. */
+  readonly quotedSettingPath?: string
   /** Further settings that may be involved. Only those that the values contain count. */
   readonly suspectSettingPaths?: readonly string[]
   /** The ID of the lint rule that finds the same fault in the values. */
@@ -192,6 +194,8 @@ export interface RepairStep {
   readonly text: string
   /** The advice of `admission` replaces this step, if the rejected object is one of the release's own. */
   readonly isFallbackAdvice?: true
+  /** The step creates the object in the message, so it is replaced if vCluster creates that object. */
+  readonly createsMissingObject?: true
   readonly control?: PolicyControl
   /** Whether the step changes the values file, which must then be applied. */
   readonly editsValuesFile?: boolean

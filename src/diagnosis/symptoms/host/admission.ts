@@ -370,10 +370,10 @@ export const admissionSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The host cluster lacks this priority class',
-        suspectSettingPaths: [
-          'controlPlane.statefulSet.scheduling.priorityClassName',
-          'sync.fromHost.priorityClasses.enabled',
-        ],
+        appliesToComponents: ['control-plane', 'etcd'],
+        quotedSettingPath: 'controlPlane.statefulSet.scheduling.priorityClassName',
+        supportingConditions: [settingIsSet('controlPlane.statefulSet.scheduling.priorityClassName')],
+        suspectSettingPaths: ['controlPlane.statefulSet.scheduling.priorityClassName'],
         lintRuleId: 'priorityclass-exists',
         checkCommand: 'kubectl get priorityclass',
         outputIfConfirmed: 'The name in the message is missing.',
@@ -382,9 +382,19 @@ export const admissionSymptoms: readonly Symptom[] = [
             text: 'Remove controlPlane.statefulSet.scheduling.priorityClassName, or create the class.',
             editsValuesFile: true,
           },
+        ],
+      },
+      {
+        title: 'The workload uses a priority class that its cluster lacks',
+        appliesToComponents: ['workload', 'coredns', componentOutsideVcluster],
+        checkCommand: 'kubectl get priorityclass',
+        outputIfConfirmed: 'The name in the message is missing.',
+        steps: [
           {
-            text: 'For workloads, create the class in the host cluster, and enable sync.fromHost.priorityClasses.',
-            editsValuesFile: true,
+            text: 'Create the class in the cluster that rejects the pod, or remove priorityClassName from the workload.',
+          },
+          {
+            text: 'For a virtual cluster, that is usually inside it. To use the classes of the host cluster there, enable sync.fromHost.priorityClasses.',
           },
         ],
       },
@@ -480,7 +490,7 @@ export const admissionSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'vc-$VC, or the account in the message, is missing.',
         steps: [
           {
-            text: 'Set controlPlane.advanced.serviceAccount.enabled to true, or create the named account with the same rights.',
+            text: 'Set controlPlane.advanced.serviceAccount.enabled to true. Only if it must stay false, create the named account with the same rights.',
             editsValuesFile: true,
           },
         ],
@@ -492,6 +502,7 @@ export const admissionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Create the service account in the message, or run the installation again that contains it.',
+            createsMissingObject: true,
           },
         ],
       },

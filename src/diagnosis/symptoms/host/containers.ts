@@ -135,6 +135,7 @@ export const containerSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Create the object in the namespace $NS, or correct controlPlane.statefulSet.env.',
+            createsMissingObject: true,
             editsValuesFile: true,
           },
         ],
@@ -147,6 +148,7 @@ export const containerSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Create the named Secret or ConfigMap in the namespace of this pod, or correct its name in the pod.',
+            createsMissingObject: true,
           },
         ],
       },

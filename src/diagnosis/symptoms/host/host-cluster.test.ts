@@ -123,6 +123,12 @@ const kubelet: readonly Row[] = [
   ],
   ['image-missing', 'tag', unpulled(`${image}: not found`)],
   ['image-name-invalid', 'capital', 'Error: InvalidImageName'],
+  [
+    'image-name-short',
+    'registry',
+    'Failed to inspect image "": short name mode is enforcing, but image name etcd:3 returns ambiguous list',
+  ],
+  ['image-inspect', 'cannot read', 'Failed to inspect image "a.example/b": layer not known'],
   ['image-never-pulled', 'Never', `Container image "${image}" is not present with pull policy of Never`],
   ['must-not-run-as-root', 'runAsUser', "Error: container's runAsUser breaks non-root policy"],
   ['key-missing', 'key', "Error: couldn't find key url in Secret team/store"],

@@ -58,6 +58,10 @@ const registryDeniesTokenPattern = new RegExp(
   String.raw`failed to authorize: failed to fetch (anonymous|oauth) token.{0,${maxCharactersBeforeReason}}\b40[13]\b`,
 )
 
+const fullImageNameStep = {
+  text: 'Use the full name of the image, such as docker.io/coredns/coredns:1.14.1.',
+}
+
 /**
  * Source: the code of Kubernetes, and the manuals of its providers.
  * @checked 2026-12-23
@@ -321,6 +325,66 @@ export const imageSymptoms: readonly Symptom[] = [
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: '"Image" does not have the form registry/repository:tag.',
         steps: [{ text: 'Correct the registry, the repository or the tag.' }],
+      },
+    ],
+  },
+  // Source: containers/image pkg/shortnames; CRI-O's option short_name_mode, which is enforcing since 1.34.
+  {
+    id: 'image-name-short',
+    rankedAs: 'container-cannot-start',
+    alsoOccursWithoutVcluster: true,
+    patterns: [
+      /short name mode is enforcing|short-name resolution enforced|short-name \S+ did not resolve to an alias/,
+    ],
+    meaning: 'The container runtime rejects an image name without a registry.',
+    causes: [
+      {
+        title: 'The image of CoreDNS has no registry',
+        appliesToComponents: ['coredns'],
+        supportingPatterns: [/ \\?"?coredns\/coredns:/],
+        suspectSettingPaths: ['controlPlane.coredns.deployment.image'],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: '"Image" does not begin with a registry.',
+        steps: [
+          {
+            text: 'Set controlPlane.coredns.deployment.image to the image in the message, with docker.io/ in front. Charts from 0.35 on add it themselves.',
+            editsValuesFile: true,
+          },
+        ],
+      },
+      {
+        title: 'The name of the image has no registry',
+        appliesToComponents: ['control-plane', 'etcd', 'workload', componentOutsideVcluster],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: '"Image" does not begin with a registry.',
+        steps: [fullImageNameStep],
+      },
+    ],
+  },
+  // Source: pkg/kubelet/images.
+  {
+    id: 'image-inspect',
+    // The message is general, so it gets a later rank than the one about the name.
+    rankedAs: 'startup-failure',
+    alsoOccursWithoutVcluster: true,
+    patterns: [/\bImageInspectError\b/, /Failed to inspect image/],
+    meaning: 'The container runtime cannot inspect the image.',
+    causes: [
+      {
+        title: 'The name of the image has no registry',
+        excludingPatterns: [/Failed to inspect image/],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The event "Failed to inspect image" mentions a short name.',
+        steps: [fullImageNameStep],
+      },
+      {
+        title: 'The node cannot read the image',
+        supportingPatterns: [/Failed to inspect image/],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The event "Failed to inspect image" names the reason.',
+        steps: [
+          { text: 'Ask an administrator to check the container runtime and the image storage of this node.' },
+        ],
       },
     ],
   },

@@ -321,7 +321,12 @@ export const volumeSymptoms: readonly Symptom[] = [
         appliesToComponents: [componentOutsideVcluster],
         checkCommand: 'kubectl get secret,configmap --namespace=$NS',
         outputIfConfirmed: 'The name in the message is missing.',
-        steps: [{ text: 'Create the object in the namespace of the pod, or correct its name in the pod.' }],
+        steps: [
+          {
+            text: 'Create the object in the namespace of the pod, or correct its name in the pod.',
+            createsMissingObject: true,
+          },
+        ],
       },
       {
         title: 'Another program of the tenant creates this Secret, and has not done so yet',
@@ -351,7 +356,13 @@ export const volumeSymptoms: readonly Symptom[] = [
         suspectSettingPaths: ['controlPlane.statefulSet.persistence.addVolumes'],
         checkCommand: 'kubectl get secret,configmap --namespace=$NS',
         outputIfConfirmed: 'The name in the message is missing.',
-        steps: [{ text: 'Create the object, or correct its name.', editsValuesFile: true }],
+        steps: [
+          {
+            text: 'Create the object, or correct its name.',
+            createsMissingObject: true,
+            editsValuesFile: true,
+          },
+        ],
       },
       {
         title: 'The Secret or ConfigMap exists, but the key in the message is missing',
@@ -378,13 +389,19 @@ export const volumeSymptoms: readonly Symptom[] = [
         supportingPatterns: [/-etcd-\d/],
         checkCommand: 'kubectl describe pods --selector=app=vcluster,release=$VC --namespace=$NS',
         outputIfConfirmed: 'The control plane does not run yet. It creates this Secret in its first minute.',
+        warningText: 'Do not create this Secret yourself: vCluster then generates no certificates.',
       },
       {
         title: 'The pod mounts a Secret or ConfigMap that does not exist',
         appliesToComponents: ['workload', componentOutsideVcluster],
         checkCommand: 'kubectl get secret,configmap --namespace=$NS',
         outputIfConfirmed: 'The name in the message is missing.',
-        steps: [{ text: 'Create the object in the namespace of the pod, or correct its name in the pod.' }],
+        steps: [
+          {
+            text: 'Create the object in the namespace of the pod, or correct its name in the pod.',
+            createsMissingObject: true,
+          },
+        ],
       },
     ],
   },

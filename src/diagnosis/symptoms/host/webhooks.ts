@@ -10,7 +10,7 @@ import type { RepairStep, Symptom } from '../symptom.ts'
 const policyWebhookDeniesPattern = /admission webhook "(?!quota\.loft\.sh)[^"]+" denied the request/
 
 const readRuleStep: RepairStep = {
-  text: 'Read the text behind "denied the request", which names the rule. Change the setting, or ask an administrator for an exemption. For vCluster’s own pods, “Policies of the host” in the wizard meets common rules.',
+  text: 'Read the text behind "denied the request", which names the rule. Change the setting, or ask an administrator for an exemption. For a virtual cluster’s own pods, “Policies of the host” in the wizard meets common rules.',
   isFallbackAdvice: true,
 }
 
@@ -80,7 +80,7 @@ export const webhookSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'The list contains the policy in the message.',
         steps: [
           {
-            text: 'Read the text behind "denied request", which names the rule. Change the setting, or ask an administrator for an exemption. For vCluster’s own pods, “Policies of the host” in the wizard meets common rules.',
+            text: 'Read the text behind "denied request", which names the rule. Change the setting, or ask an administrator for an exemption. For a virtual cluster’s own pods, “Policies of the host” in the wizard meets common rules.',
             isFallbackAdvice: true,
           },
         ],
