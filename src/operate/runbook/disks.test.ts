@@ -15,14 +15,16 @@ async function findScript(sample: string) {
 
 const script = await findScript('deployed etcd')
 
-/** Every sync takes 4 ms on average. etcd writes large numbers with an exponent. */
-const formatMetrics = (syncs: number, slow: number, stalls: number): string => `
+/** etcd writes large numbers with an exponent. */
+const formatMetrics = (syncs: number, slow: number, stalls: number, meanMs = 4, commitStalls = 0): string => `
+etcd_disk_backend_commit_duration_seconds_bucket{le="1.024"} ${7 - commitStalls}
+etcd_disk_backend_commit_duration_seconds_sum 900
 etcd_disk_backend_commit_duration_seconds_count 7
 # TYPE etcd_disk_wal_fsync_duration_seconds histogram
 etcd_disk_wal_fsync_duration_seconds_bucket{le="0.016"} 0
 etcd_disk_wal_fsync_duration_seconds_bucket{le="0.032"} ${(syncs - slow).toExponential()}
 etcd_disk_wal_fsync_duration_seconds_bucket{le="1.024"} ${(syncs - stalls).toExponential()}
-etcd_disk_wal_fsync_duration_seconds_sum ${syncs * 0.004}
+etcd_disk_wal_fsync_duration_seconds_sum ${(syncs * meanMs) / 1000}
 etcd_disk_wal_fsync_duration_seconds_count ${syncs.toExponential()}
 etcd_server_leader_changes_seen_total 3
 `
@@ -52,7 +54,7 @@ function runCheck(metrics: string, answer = 'cat metrics'): readonly string[] {
 
 test('each member gets one line, also after one that does not answer', () => {
   const result =
-    'stalls. Syncs: 3000000001, mean: 4.0 ms, above 32 ms: 2.00%, above 1.024 s: 1, leader changes: 2'
+    'slow, stalls. Syncs: 3000000001, mean: 4.0 ms, above 32 ms: 2.00%, above 1.024 s: 1, database commits above 1.024 s: 0, leader changes: 2'
   expect(runCheck(formatMetrics(3_000_000_001, 60_000_000, 1))).toEqual([
     `my-vcluster-etcd-0: ${result}`,
     'my-vcluster-etcd-1: not checked: no answer. pod not found',
@@ -61,18 +63,24 @@ test('each member gets one line, also after one that does not answer', () => {
 })
 
 test.each([
-  { syncs: 500, slow: 5, stalls: 0, verdict: 'no sign of trouble so far' },
+  { syncs: 500, slow: 5, stalls: 0, meanMs: 10, verdict: 'no sign of trouble so far' },
+  { syncs: 500, slow: 0, stalls: 0, meanMs: 11, verdict: 'slow' },
+  { syncs: 500, slow: 0, stalls: 0, commitStalls: 1, verdict: 'database stalls' },
   { syncs: 500, slow: 6, stalls: 0, verdict: 'slow' },
   { syncs: 499, slow: 400, stalls: 0, verdict: 'not checked: fewer than 500 syncs' },
-  { syncs: 3, slow: 1, stalls: 1, verdict: 'stalls' },
+  { syncs: 3, slow: 1, stalls: 1, meanMs: 400, verdict: 'stalls' },
   { syncs: 0, slow: 0, stalls: 0, verdict: 'not checked: no syncs yet' },
-])('$slow slow syncs and $stalls stalls of $syncs give $verdict', ({ syncs, slow, stalls, verdict }) => {
-  expect(runCheck(formatMetrics(syncs, slow, stalls))[0]).toContain(`-0: ${verdict}.`)
-})
+])(
+  '$slow slow syncs and $stalls stalls of $syncs give $verdict',
+  ({ syncs, slow, stalls, meanMs, commitStalls, verdict }) => {
+    expect(runCheck(formatMetrics(syncs, slow, stalls, meanMs, commitStalls))[0]).toContain(`-0: ${verdict}.`)
+  },
+)
 
 test('incomplete metrics are not judged', () => {
   const metrics = formatMetrics(900, 0, 0)
-  expect(runCheck(metrics.replace('1.024', '1'))[0]).toContain('not checked: the answer lacks')
+  expect(runCheck(metrics.replaceAll('1.024', '1'))[0]).toContain('not checked: the answer lacks the sync')
+  expect(runCheck(metrics.replace('1.024', '1'))[0]).toContain('not checked: the answer lacks the commit')
   expect(runCheck(metrics, 'cat metrics; echo cut >&2; false')[0]).toContain('not checked: no answer. cut')
 })
 

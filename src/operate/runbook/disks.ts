@@ -36,7 +36,8 @@ export function buildDisksSection(context: RunbookContext): RunbookSection | nul
       ),
       ...runbookBlock.list([
         t`"stalls": a sync took more than 1.024 s, which may cause leader elections and failed writes. Run the block again later: if the number grows, change the storage class.`,
-        t`"slow": more than 1% of the syncs took more than 32 ms. That is well beyond the advice, and can also mean load. Check whether etcd lacks CPU or shares a busy disk; otherwise, change the storage class.`,
+        t`"database stalls": a commit of the database took more than 1.024 s. Many or large writes can cause that too. If the number grows under light load, change the storage class.`,
+        t`"slow": the syncs took more than 10 ms on average, or more than 1% took more than 32 ms. That is well beyond the advice, and can also mean load. Check whether etcd lacks CPU or shares a busy disk; otherwise, change the storage class.`,
         t`"no sign of trouble so far": this does not prove that the disk is fast enough. Check again under your usual load.`,
         t`"not checked": the line says why. A new member may need several minutes to reach 500 syncs.`,
       ]),
@@ -108,17 +109,26 @@ const verdictProgram = String.raw`
           if ($1 == "bucket{le=\"0.032\"}") { within32 = $2 + 0; found++ }
           if ($1 == "bucket{le=\"1.024\"}") { within1024 = $2 + 0; found++ }
         }
+        sub(/^etcd_disk_backend_commit_duration_seconds_/, "") {
+          if ($1 == "count") { commits = $2 + 0; foundCommits++ }
+          if ($1 == "bucket{le=\"1.024\"}") { quickCommits = $2 + 0; foundCommits++ }
+        }
         $1 == "etcd_server_leader_changes_seen_total" { changes = ($2 > 1 ? $2 - 1 : 0) "" }
         END {
           if (found != 4) { print pod ": not checked: the answer lacks the sync times."; exit }
           if (syncs == 0) { print pod ": not checked: no syncs yet."; exit }
           slow = syncs - within32
           stalls = syncs - within1024
-          if (stalls > 0) verdict = "stalls"
+          commitStalls = foundCommits == 2 ? sprintf("%.0f", commits - quickCommits) : "not known"
+          if (syncs >= 500 && (slow * 100 > syncs || seconds * 100 > syncs)) faults = ", slow"
+          if (stalls > 0) faults = faults ", stalls"
+          if (commitStalls + 0 > 0) faults = faults ", database stalls"
+          if (faults != "") verdict = substr(faults, 3)
           else if (syncs < 500) verdict = "not checked: fewer than 500 syncs"
-          else if (slow * 100 > syncs) verdict = "slow"
+          else if (foundCommits != 2) verdict = "not checked: the answer lacks the commit times"
           else verdict = "no sign of trouble so far"
           printf "%s: %s. Syncs: %.0f, mean: %.1f ms, ", pod, verdict, syncs, 1000 * seconds / syncs
           printf "above 32 ms: %.2f%%, above 1.024 s: %.0f, ", 100 * slow / syncs, stalls
+          printf "database commits above 1.024 s: %s, ", commitStalls
           print "leader changes: " (changes == "" ? "not known" : changes)
         }`

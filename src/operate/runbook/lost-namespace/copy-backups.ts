@@ -140,6 +140,7 @@ function buildVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const podSpec = detachFromRelease(context, cronJob.podSpec)
   const reader = buildReaderPod(context, { ...cronJob, podSpec }, wordWithShellVariables('$claim'))
   const findVolumes = buildFindVolumesCommand(context, [jobClaim, copyClaim])
+  const guard = buildRemainsExistGuard(findVolumes, 'volume with backups')
   const folder = concatShellWords(`${getCopiesFolder(context)}/`, volume)
   const cleanUp = [
     reader.deleteCommand,
@@ -149,7 +150,8 @@ function buildVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
     shellCode`umask 077`,
     ...buildEnsureNamespaceCommands(context),
     ...cleanUp,
-    assignShellVariable('volumes', findVolumes),
+    // The volume may have gone since the first check, and `find` without a folder would list older copies.
+    guard,
     shellCode`folders=`,
     buildLoopOverVariable(
       'volume',
@@ -168,7 +170,7 @@ function buildVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
     runbookBlock.introduction(
       t`The volume with the backups has survived only if it had Retain. This block creates the namespace, reads the volume in a temporary pod, and keeps it. If your registry needs a pull secret, first create the namespace and that Secret.`,
     ),
-    buildCopyBlock(prependShellCheck(buildRemainsExistGuard(findVolumes, 'volume with backups'), script)),
+    buildCopyBlock(prependShellCheck(guard, script)),
   ]
 }
 

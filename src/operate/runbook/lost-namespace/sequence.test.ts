@@ -206,6 +206,18 @@ test.each<{ source: string; wrong: BackupLocation; right: BackupLocation }>([
   expect(Object.keys(machine.files())).toHaveLength(3)
 })
 
+test('a volume that vanishes after the first check stops the copy', async () => {
+  const vanishing = `case "$*" in
+    config*) echo CONTEXT ;;
+    'get pv --'*) test -e seen || { : > seen; echo pv; } ;;
+  esac`
+  const machine = scratchMachine(
+    { [`team-backups/staging/${newer}`]: '' },
+    { ...copyStandIns, kubectl: vanishing },
+  )
+  expect(machine.run(await buildCopyScript({ kind: 'volume' }), {})).toMatchObject({ ok: false, out: '' })
+})
+
 test('only the backups of this release are listed, after all other files', async () => {
   const others = [`my-${newer}`, `${newer}.partial`, 'shop-eu-20270103-030000.db', `staging/${newer}`]
   const { out } = scratchMachine({}, copyStandIns).run(await buildCopyScript(bucket), {
