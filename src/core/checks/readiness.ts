@@ -3,7 +3,7 @@ import { resolveDeploymentMode } from '../cluster/assumptions/assume.ts'
 import type { Config } from '../config.ts'
 import type { DerivedView } from '../derive-values.ts'
 import type { Finding } from './engine/rule.ts'
-import { isBeyondOurEngine } from '../text/go/helm-error.ts'
+import { describeEngineLimit } from '../text/go/helm-error.ts'
 import { isCheckConfirmed } from '../cluster/assumptions/confirm.ts'
 import { isCreatedByInstall } from '../cluster/needs/check.ts'
 import { isReadInNamespace, limitListIds } from '../cluster/topology/resources/read-namespaces.ts'
@@ -106,8 +106,12 @@ function summariseRejection(
   if (!hasUnparsableYaml && helmRejections.length === 0) return null
   const runsWithoutHelm = resolveDeploymentMode(config) !== null
   const firstMessage = errorFindings[0]?.message ?? helmRejections[0]?.message ?? null
-  if (!hasUnparsableYaml && isBeyondOurEngine(helmRejections[0]))
-    return { state: 'refused', tone: 'error', title: t`Not checked`, detail: firstMessage }
+  const engineLimit = helmRejections[0] && describeEngineLimit(helmRejections[0])
+  if (!hasUnparsableYaml && engineLimit) {
+    const tone = errorFindings.length > 0 ? 'error' : 'warning'
+    const detail = errorFindings[0]?.message ?? engineLimit
+    return { state: 'refused', tone, title: t`Not checked`, detail }
+  }
   return {
     state: 'refused',
     tone: 'error',

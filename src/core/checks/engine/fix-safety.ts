@@ -6,10 +6,11 @@ import { defaultConfig, type Edit } from '../../config.ts'
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
-import { isSameJson, getAtPath, isPathPrefix } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, isPathPrefix, read } from '../../text/values/tree.ts'
 import { findUnmatchedValues, pickEditedBranches } from './edited-values.ts'
 import type { RuleContext, Fix, Finding } from './rule.ts'
-import { imagePaths, resolveImageRegistry } from '../../cluster/topology/images/images.ts'
+import { imagePaths, isUpstreamImage, resolveImageName } from '../../cluster/topology/images/images.ts'
+import { valuePaths } from '../../cluster/topology/paths.ts'
 
 // Checks that a fix which a rule offers as `safe` really is. A safe fix is applied with one click or by
 // `lint --fix`, so it must not lose input, redirect working values, write an assumed name or tighten a limit.
@@ -71,14 +72,24 @@ function redirectsWorkingValues(diff: FixDiff, finding: Finding, { values }: Rul
   // A team knows its own targets, and values that violate a schema work nowhere.
   if (finding.teamName !== undefined || finding.traits?.isSchemaViolation) return false
   const changedPaths = [...diff.removals, ...diff.additions].map(({ path }) => path)
-  const changesPrivateImage = imagePaths.some(
-    (imagePath) =>
-      changedPaths.some((path) => isPathPrefix(imagePath, path) && path.at(-1) !== 'registry') &&
-      resolveImageRegistry(values, imagePath).isPrivate,
-  )
-  if (changesPrivateImage) return true
+  if (imagePaths.some((imagePath) => changesOtherImage(changedPaths, imagePath, values))) return true
   const mayWork = (finding.stops ?? 'nothing') === 'nothing'
   return mayWork && changedPaths.flat().some((key) => targetKeyPattern.test(key))
+}
+
+/** Correcting the spelling of a registry leaves the image the same. */
+function changesOtherImage(changedPaths: readonly Path[], imagePath: Path, values: JsonObject): boolean {
+  // The setting `version` is another way to set the tags of Kubernetes.
+  const setsTag = (path: Path): boolean =>
+    isSameJson(path, [...valuePaths.k8sDistro, 'version']) && isPathPrefix(valuePaths.k8sDistro, imagePath)
+  const isChanged = changedPaths.some(
+    (path) => setsTag(path) || (isPathPrefix(imagePath, path) && path.at(-1) !== 'registry'),
+  )
+  const repository = read.string(values, [...imagePath, 'repository'])
+  if (!isChanged || repository === '') return false
+  const imageName = resolveImageName(values, imagePath)
+  // People repeat upstream's registry in the repository.
+  return !isUpstreamImage(imageName.replace(/^([^/]+\/)\1/, '$1'))
 }
 
 function computeFixDiff(edits: readonly Edit[], context: RuleContext): FixDiff {

@@ -116,7 +116,10 @@ function rejectContainersWithoutResources(
   for (const resourceName of limitedResourceNames) {
     const containerNames = listContainersWithoutAmount(pod, resourceName)
     if (containerNames.length > 0) {
-      reporter.reject(t`the quota requires ${resourceName} for ${containerNames.join(', ')}`, 'containers')
+      reporter.rejectMissingAmount(
+        t`the quota requires ${resourceName} for ${containerNames.join(', ')}`,
+        'containers',
+      )
     }
   }
 }

@@ -19,7 +19,7 @@ export type RejectionStage =
   | 'invalid' // The validation fails.
   | 'pod' // The object is accepted, but its pods are not created.
   | 'apply' // Only server-side apply rejects it.
-export type ReportRejection = (stage: RejectionStage, path: Path, reason: string) => void
+export type ReportRejection = (stage: RejectionStage, path: Path, reason: string, lacksDefault?: true) => void
 
 /** The fields that map resources to quantities, such as `limits: { memory: '1Gi' }`. */
 type QuantityMapKey = 'limits' | 'requests' | 'overhead' | 'hard' | Exclude<keyof LimitRangeItem, 'type'>

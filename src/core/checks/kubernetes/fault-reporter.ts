@@ -30,6 +30,11 @@ export class FaultReporter {
     this.#reportRejection(this.#stage, this.#toFullPath(fieldPath), reason)
   }
 
+  /** Reports a missing amount, for which a LimitRange of the host cluster could have a default. */
+  rejectMissingAmount(reason: Reason, ...fieldPath: FieldPath): void {
+    this.#reportRejection(this.#stage, this.#toFullPath(fieldPath), reason, true)
+  }
+
   /**
    * Takes the result of a format check, which is empty for a valid value, and rejects the field unless it is
    * valid.

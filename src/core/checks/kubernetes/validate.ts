@@ -40,6 +40,8 @@ export interface ApiServerRejection {
   /** The path of the faulty field. List items are given by their index. */
   readonly path: Path
   readonly reason: string
+  /** A default from a LimitRange would prevent the rejection. */
+  readonly lacksDefault?: true
 }
 
 interface ObjectResult {
@@ -91,9 +93,16 @@ function listAdmissionRejections(
 ): readonly ApiServerRejection[] {
   const rejections: ApiServerRejection[] = []
   const createReporter = (decodedObject: DecodedManifest): FaultReporter =>
-    new FaultReporter((stage, path, reason) => {
+    new FaultReporter((stage, path, reason, lacksDefault) => {
       const originalObject = originalsByDecodedObject.get(decodedObject)
-      if (originalObject) rejections.push({ stage, object: originalObject, path, reason })
+      if (originalObject)
+        rejections.push({
+          stage,
+          object: originalObject,
+          path,
+          reason,
+          ...(lacksDefault && { lacksDefault }),
+        })
     })
   simulateAdmission(decodedObjects, createReporter, hostLimitRanges)
   return rejections

@@ -34,9 +34,17 @@ export class HelmError extends Error {
 export const isBeyondOurEngine = (error: { readonly message: string } | undefined): boolean =>
   /(?:^|: )template .* is not supported here$/.test(error?.message ?? '')
 
+export const lookupFeature = 'use of the result of lookup'
+
+/** Recognises a template that fails because there is no cluster to ask. */
+export const needsLookupResult = (error: { readonly message: string }): boolean =>
+  error.message.endsWith(`template ${lookupFeature} is not supported here`)
+
 /** Returns null if Helm would report the error too. */
 export function describeEngineLimit(error: { readonly message: string }): string | null {
   if (!isBeyondOurEngine(error)) return null
+  if (needsLookupResult(error))
+    return t`A template needs the result of lookup, so the manifests are not checked. Check them with "helm install --dry-run=server".`
   return t`The wizard cannot render the chart: ${error.message}. Check the values with "helm template".`
 }
 

@@ -24,7 +24,7 @@ const registryPaths = [defaultRegistryPath, ...imagePaths.map((path) => [...path
 
 /** Matches a host with an optional port and optional folders, such as `registry.example.com:5000/mirror/`. */
 const registryPattern =
-  /^[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?(?::\d{1,5})?(?:\/[a-z0-9]+(?:[-._]+[a-z0-9]+)*)*\/?$/i
+  /^(?:[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?|\[[a-f0-9:]+\])(?::\d{1,5})?(?:\/[a-z0-9]+(?:[-._]+[a-z0-9]+)*)*\/?$/i
 /** Matches a scheme, such as `https://`. */
 const schemePattern = /^[a-z]+:\/\//i
 
@@ -87,6 +87,7 @@ export const hostnameAndRegistryRules: readonly Rule[] = [
         {},
         ruleExample.controlPlane({ advanced: { defaultImageRegistry: 'registry.example.com:5000/mirror/' } }),
         ruleExample.statefulSet({ image: { registry: 'localhost:5000' } }),
+        ruleExample.statefulSet({ image: { registry: '[2001:db8::1]:5000' } }),
       ],
     },
   },

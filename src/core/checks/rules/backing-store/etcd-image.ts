@@ -5,6 +5,7 @@ import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleContext, RawFinding, RuleExample, Rule } from '../../engine/rule.ts'
+import { limitToUpstreamImage } from '../pods/missing-image.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules check the image of the etcd StatefulSet that the chart can install next to the control plane:
@@ -37,10 +38,12 @@ export const etcdImageRules: readonly Rule[] = [
     title: 'etcd image cannot be pulled',
     why: 'registry.k8s.io tags etcd as 3.6.4-0, quay.io/coreos/etcd as v3.6.4.',
     docs: ['loft-sh/vcluster-docs _fragments/safely-upgrade-etcd.mdx'],
-    check: checkTagFormat,
+    check: (context) =>
+      checkTagFormat(context).map((finding) => limitToUpstreamImage(context.values, imagePath, finding)),
     examples: {
       bad: [
         imageExample({ tag: 'v3.6.4' }),
+        imageExample({ repository: 'team/etcd', tag: 'v3.6.4' }),
         imageExample({ registry: 'quay.io', repository: 'coreos/etcd', tag: '3.6.4-0' }),
       ],
       good: [

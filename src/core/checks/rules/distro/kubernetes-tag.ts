@@ -4,7 +4,7 @@ import { valuePaths, hasPrivateNodes } from '../../../cluster/topology/paths.ts'
 import { hasDigest } from '../../../text/formats/formats.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { getAtPath, read } from '../../../text/values/tree.ts'
 import {
   findKubernetesImageTag,
   initContainersSource,
@@ -14,6 +14,8 @@ import {
   listKubernetesImages,
 } from './kubernetes-images.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import { isUpstreamImage, resolveImageName } from '../../../cluster/topology/images/images.ts'
+import { limitToUpstreamImage } from '../pods/missing-image.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules check the image tags that select the Kubernetes version of the virtual cluster. Up to chart
@@ -82,6 +84,7 @@ export const kubernetesTagRules: readonly Rule[] = [
     examples: {
       bad: [
         k8sDistroExample({ version: '1.32.1' }),
+        k8sDistroExample({ version: '1.35.0', image: { registry: 'mirror.internal' } }, { chart: '0.36' }),
         k8sDistroExample({ version: 'v1.31' }),
         k8sDistroExample({ image: { tag: 'v1.35.0+build1' } }, { chart: '0.36' }),
         k8sDistroExample({ version: 'v1.32.0-rc.1' }, { chart: '0.25' }),
@@ -190,7 +193,8 @@ function checkTagExists(context: RuleContext, { path, imagePath }: TagSetting): 
   const message = isBrokenByFullSuffix(context, tag)
     ? t`With private nodes, the chart appends "-full" itself: ${tag} becomes ${tag}-full.`
     : t`The image tag ${tag} does not exist: tags look like v1.31.1.`
-  const finding = { paths: [path], message }
+  const claim = { paths: [path], message }
+  const finding = isInvalidTag(context, tag) ? claim : limitToUpstreamImage(context.values, imagePath, claim)
   const closestTag = findClosestTag(context, tag)
   if (closestTag === null) return [finding]
 
@@ -202,11 +206,14 @@ function checkTagExists(context: RuleContext, { path, imagePath }: TagSetting): 
 }
 
 function mayTagExist(context: RuleContext, imagePath: Path, tag: string): boolean {
-  if (isBrokenByFullSuffix(context, tag)) return false
-  // No image tag may contain a plus sign.
-  if (tag.includes('+')) return false
+  if (isBrokenByFullSuffix(context, tag) || isInvalidTag(context, tag)) return false
   if (hasDigest(tag) || hasOfficialTagFormat(tag, context.chartMinor)) return true
   return mayBeCustomTag(context, imagePath, tag)
+}
+
+/** No image can have a plus sign in its tag, or a suffix after its digest. */
+function isInvalidTag({ values }: RuleContext, tag: string): boolean {
+  return tag.includes('+') || (hasPrivateNodes(values) && hasDigest(tag))
 }
 
 /**
@@ -237,13 +244,11 @@ const suffixedTagPattern = /^v1\.\d+\.\d+-[\w.-]+$/
  * any suffix.
  */
 function mayBeCustomTag({ values, catalog }: RuleContext, imagePath: Path, tag: string): boolean {
-  const differsFromDefault = (path: Path): boolean =>
-    getAtPath(values, path) !== getAtPath(catalog.defaults, path)
-  if (differsFromDefault([...imagePath, 'repository'])) return true
-  const hasGlobalRegistry =
-    read.string(values, splitDottedPath('controlPlane.advanced.defaultImageRegistry')) !== ''
-  const hasCustomRegistry = hasGlobalRegistry || differsFromDefault([...imagePath, 'registry'])
-  return hasCustomRegistry && suffixedTagPattern.test(tag)
+  if (isUpstreamImage(resolveImageName(values, imagePath))) return false
+  const repositoryPath = [...imagePath, 'repository']
+  const hasCustomRepository =
+    getAtPath(values, repositoryPath) !== getAtPath(catalog.defaults, repositoryPath)
+  return hasCustomRepository || suffixedTagPattern.test(tag)
 }
 
 /** Matches the start of `1.32`, `v1.32` and `v1.32.1-full`. */

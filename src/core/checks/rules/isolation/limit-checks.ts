@@ -168,13 +168,20 @@ function reportUnmetQuotaRequirements(
   const [firstUnmet] = unmetRequirements
   if (!firstUnmet) return []
   const missingNames = unmetRequirements.map(({ kind, resource }) => `${kind}.${resource}`).join(', ')
-  return [
-    {
-      paths: [[...container.path, firstUnmet.kind, firstUnmet.resource], policyEnabledPaths.limitRange],
-      message: t`No pod is created: ${formatComponentName(container)} has no ${missingNames}, which the quota requires.`,
-      fix: fix.toConfirm(t`Enable the LimitRange`, editValue.set(policyEnabledPaths.limitRange, true)),
-    },
-  ]
+  const name = formatComponentName(container)
+  const finding = {
+    paths: [[...container.path, firstUnmet.kind, firstUnmet.resource], policyEnabledPaths.limitRange],
+    fix: fix.toConfirm(t`Enable the LimitRange`, editValue.set(policyEnabledPaths.limitRange, true)),
+  }
+  if (getNamespaceLimits(context).areLimitRangesRead)
+    return [
+      {
+        ...finding,
+        message: t`No pod is created: ${name} has no ${missingNames}, which the quota requires.`,
+      },
+    ]
+  const message = t`No pod is created, unless the namespace has a LimitRange: ${name} has no ${missingNames}, which the quota requires.`
+  return [{ ...finding, message, stops: 'nothing' }]
 }
 
 /**

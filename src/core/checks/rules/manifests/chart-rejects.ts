@@ -4,10 +4,13 @@ import { formatPath, getAtPath } from '../../../text/values/tree.ts'
 import { listObjectsRenderedWithoutPlaceholders } from './rendered-objects.ts'
 import type { Rule, RawFinding, RuleContext, TemplateRejection } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { isBeyondOurEngine } from '../../../text/go/helm-error.ts'
+import { isBeyondOurEngine, needsLookupResult } from '../../../text/go/helm-error.ts'
 
 // This rule reports that a template of the chart fails with the user's values. Its finding is hidden if a
 // more specific rule explains the same error.
+
+const manifestsTemplate = '# {{ (lookup "v1" "Namespace" "" .Release.Namespace).metadata.uid }}'
+const lookupExample = { overrides: { experimental: { deploy: { host: { manifestsTemplate } } } } }
 
 export const templateErrorRule: Rule = {
   id: 'chart-refuses',
@@ -28,6 +31,8 @@ export const templateErrorRule: Rule = {
       { overrides: { rbac: null } },
       { overrides: { sync: null } },
       { overrides: { experimental: { deploy: { host: { manifestsTemplate: '{{ fail "no" }}' } } } } },
+      lookupExample,
+      { ...lookupExample, cluster: { tool: 'argo-cd' } },
     ],
     good: [{ overrides: { controlPlane: { ingress: { labels: null } } } }, {}],
   },
@@ -44,8 +49,10 @@ function isCausedByPlaceholder(context: RuleContext): boolean {
 }
 
 /** Explains the error. If exactly one setting of the user causes it, the fix removes that setting. */
-function reportTemplateError({ overrides }: RuleContext, rejection: TemplateRejection): RawFinding {
+function reportTemplateError(context: RuleContext, rejection: TemplateRejection): RawFinding {
+  const { overrides } = context
   const finding = explainTemplateError(overrides, rejection)
+  if (needsLookupResult(rejection)) return reportFailedLookup(context, finding)
   if (isBeyondOurEngine(rejection)) return { ...finding, title: t`The wizard cannot render this` }
   const onlyPath = finding.paths.length === 1 ? finding.paths[0] : undefined
   if (!onlyPath) return finding
@@ -57,4 +64,15 @@ function reportTemplateError({ overrides }: RuleContext, rejection: TemplateReje
     return { ...finding, fix: fix.safe(t`Use the default of ${formatPath(onlyPath)}`, removeSetting) }
   }
   return { ...finding, fix: fix.toConfirm(t`Remove it`, removeSetting) }
+}
+
+function reportFailedLookup({ cluster }: RuleContext, finding: RawFinding): RawFinding {
+  const installer = cluster.previous?.installer
+  const runsHelmTemplate = (installer?.tool ?? cluster.tool) === 'argo-cd' || installer?.isRendered === true
+  if (runsHelmTemplate)
+    return {
+      ...finding,
+      message: t`A template needs the result of lookup, which is always empty with Argo CD and Kustomize.`,
+    }
+  return { ...finding, severity: 'warning', stops: 'nothing', title: t`The manifests are not checked` }
 }

@@ -4,6 +4,7 @@ import type { RejectionStage } from '../../kubernetes/decode.ts'
 import { formatPath, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { findRejectionsWithCauses } from './rejection-causes.ts'
+import { getNamespaceLimits } from './rendered-objects.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import type { ApiServerRejection } from '../../kubernetes/validate.ts'
 
@@ -103,7 +104,10 @@ function reportRejections(
       })
       const lacksAccount = rejection.stage === 'pod' && rejection.path.at(-1) === 'serviceAccountName'
       if (lacksAccount) message += ` ${t`This does not apply if you have created that account yourself.`}`
-      const stops = lacksAccount ? 'nothing' : findRejectionScope(context, rejection)
+      const mayGetDefault = rejection.lacksDefault && !getNamespaceLimits(context).areLimitRangesRead
+      if (mayGetDefault)
+        message += ` ${t`This does not apply if the namespace has a LimitRange with that default.`}`
+      const stops = lacksAccount || mayGetDefault ? 'nothing' : findRejectionScope(context, rejection)
       if (settingPath) return { paths: [settingPath], message, stops }
       return { paths: [], configField: 'release.name', message, stops }
     })

@@ -53,8 +53,8 @@ const endpoints = { [`${store}.etcd.external`]: { enabled: true, endpoint: 'a:23
 /** Without `stops`, the rule must report nothing. */
 test.each<{ rule: string; values: JsonObject; chart?: string; stops?: string }>([
   { rule: 'quota-own-pods', values: quota('In', '') },
-  { rule: 'quota-own-pods', values: quota('In', 'tenant'), stops: 'api' },
-  { rule: 'quota-own-pods', values: quota('NotIn', ''), stops: 'api' },
+  { rule: 'quota-own-pods', values: quota('In', 'tenant'), stops: 'nothing' },
+  { rule: 'quota-own-pods', values: quota('NotIn', ''), stops: 'nothing' },
   { rule: 'quota-too-small', values: quota('In', '') },
   { rule: 'db-sqlite-as-external', values: sqlite('/data/state.db') },
   { rule: 'db-sqlite-as-external', values: sqlite('/tmp/state.db'), stops: 'nothing' },

@@ -13,6 +13,7 @@ import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { mirrorRegistryExample } from './air-gap.ts'
+import { limitToUpstreamImage } from './missing-image.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { controlPlaneTagPath, getGitChart, offerTagOfChart } from './git-chart-tag.ts'
 
@@ -25,6 +26,9 @@ const chartHelpersSource = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1
 
 /** The repository loft-sh/vcluster has no image tags from chart 0.25 on. */
 const firstMinorWithoutOldImage = 25
+
+/** No owner in these registries is named like a host. */
+const publicRegistries = ['ghcr.io', 'registry.k8s.io', 'docker.io', 'quay.io']
 
 const movingTagNames = ['latest', 'main', 'master', 'edge', 'stable', 'dev']
 /** Matches the Kubernetes versions 1.20 to 1.39, such as `1.33.4` and `v1.33.4`. */
@@ -46,6 +50,7 @@ export const imageRules: readonly Rule[] = [
     examples: {
       bad: [
         imageExample({ repository: 'loft-sh/vcluster' }),
+        imageExample({ registry: 'mirror.internal', repository: 'loft-sh/vcluster' }),
         ...['0.24', '0.25'].map((chart) => ({ ...imageExample({ repository: 'loft-sh/vcluster' }), chart })),
         ruleExample.controlPlane({
           coredns: { embedded: true },
@@ -137,13 +142,15 @@ export const imageRules: readonly Rule[] = [
     check(context) {
       const { values, catalog } = context
       const tag = read.string(values, controlPlaneTagPath)
-      if (kubeVersionPattern.test(tag)) return [reportKubeVersionAsTag(tag, context)]
-      if (versionWithVPattern.test(tag)) return [reportLeadingV(tag, catalog)]
-      return []
+      const isKubeVersion = kubeVersionPattern.test(tag)
+      if (!isKubeVersion && !versionWithVPattern.test(tag)) return []
+      const finding = isKubeVersion ? reportKubeVersionAsTag(tag, context) : reportLeadingV(tag, catalog)
+      return [limitToUpstreamImage(values, controlPlaneImagePath, finding)]
     },
     examples: {
       bad: [
         imageExample({ tag: 'v0.36.1' }),
+        imageExample({ registry: '', repository: 'mirror.internal/platform/vcluster', tag: 'v0.38.0' }),
         imageExample({ tag: 'v1.33.4' }),
         imageExample({ tag: '1.33.4' }),
         ...['v0.24.2', 'v0.24.3'].map((tag) => ({ ...imageExample({ tag }), chart: '0.24' })),
@@ -219,8 +226,9 @@ export const imageRules: readonly Rule[] = [
     id: 'registry-format',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
+    stops: 'its-pod',
     title: 'This image cannot be pulled',
-    why: 'A registry is a lowercase host with an optional port and path, without https:// and without a trailing slash.',
+    why: 'A registry is a host with an optional port and a lowercase path, without https:// and without a trailing slash.',
     docs: [chartHelpersSource],
     check({ values }) {
       const allRegistryPaths = [
@@ -233,8 +241,9 @@ export const imageRules: readonly Rule[] = [
       bad: [
         ruleExample.controlPlane({ advanced: { defaultImageRegistry: 'registry.example.com/' } }),
         imageExample({ registry: 'registry.example.com/' }),
+        imageExample({ registry: 'Registry.example.com/Cache' }),
       ],
-      good: [imageExample({ registry: 'registry.example.com:5000' }), {}],
+      good: [imageExample({ registry: 'Registry.example.com:5000/cache' }), {}],
     },
   },
 ]
@@ -251,7 +260,9 @@ function checkDeprecatedImage(context: RuleContext): readonly RawFinding[] {
   const suggestedFix = needsProImage
     ? fix.safe(t`Use loft-sh/vcluster-pro`, editValue.unset(controlPlaneRepositoryPath))
     : fix.safe(t`Use loft-sh/vcluster-oss`, editValue.set(controlPlaneRepositoryPath, 'loft-sh/vcluster-oss'))
-  return [{ paths: [controlPlaneRepositoryPath], message, fix: suggestedFix }]
+  const finding = { paths: [controlPlaneRepositoryPath], message, fix: suggestedFix }
+  const isMissing = chartMinor >= firstMinorWithoutOldImage
+  return [isMissing ? limitToUpstreamImage(values, controlPlaneImagePath, finding) : finding]
 }
 
 /**
@@ -267,14 +278,15 @@ function checkRegistryInRepository(values: JsonObject, imagePath: Path): readonl
   if (!startsWithRegistry || registry.name === '') return []
 
   const edits = [editValue.set(imageRepositoryPath, otherParts.join('/'))]
-  const keepsRegistry = registry.isPrivate || registry.path === defaultRegistrySettingPath
+  const mayHaveHostsInPaths = !publicRegistries.includes(registry.name)
+  const keepsRegistry = mayHaveHostsInPaths || registry.path === defaultRegistrySettingPath
   if (!keepsRegistry) edits.push(editValue.set(registry.path, firstPart))
   const pulledImage = `${registry.name}/${repository}`
   const finding = {
     paths: [imageRepositoryPath, registry.path],
     fix: fix.safe(t`Remove ${firstPart} from the repository`, ...edits),
   }
-  if (!registry.isPrivate) return [{ ...finding, message: t`Kubernetes would try to pull ${pulledImage}.` }]
+  if (!mayHaveHostsInPaths) return [{ ...finding, message: t`Kubernetes would try to pull ${pulledImage}.` }]
   const message = t`Pulling ${pulledImage} works only if your registry has ${firstPart} in its paths.`
   return [{ ...finding, severity: 'warning', title: t`Two registries in one image name`, message }]
 }
@@ -341,17 +353,16 @@ function checkPullSecrets({ values, release }: RuleContext): readonly RawFinding
 function checkRegistryFormat(values: JsonObject, path: Path): readonly RawFinding[] {
   const registry = read.string(values, path)
   const registryWithoutScheme = registry.replace(/^[a-z]+:\/\//i, '')
-  const validRegistry = registryWithoutScheme.replace(/\/+$/, '').toLowerCase()
+  // Container runtimes accept capitals in the name of a host, but not in the path.
+  const validRegistry = registryWithoutScheme
+    .replace(/\/+$/, '')
+    .replace(/\/.*/, (rest) => rest.toLowerCase())
   if (registry === validRegistry) return []
   const suggestedFix =
     validRegistry === ''
       ? fix.safe(t`Use the default`, editValue.unset(path))
       : fix.safe(t`Use ${validRegistry}`, editValue.set(path, validRegistry))
-  // Container runtimes accept capitals in the name of a host.
-  const stops = registry.includes('/') ? 'its-pod' : 'nothing'
-  return [
-    { paths: [path], stops, message: t`"${registry}" is not a valid image registry.`, fix: suggestedFix },
-  ]
+  return [{ paths: [path], message: t`"${registry}" is not a valid image registry.`, fix: suggestedFix }]
 }
 
 function imageExample(image: JsonObject): RuleExample {

@@ -29,18 +29,32 @@ export const imagePaths: readonly Path[] = [
   splitDottedPath('controlPlane.distro.k0s.image'),
 ]
 
-const publicRegistries = ['', 'ghcr.io', 'registry.k8s.io', 'docker.io', 'quay.io']
-
-/** Returns the registry that the chart puts in front of an image. A private one may have any name and tag. */
+/** Returns the registry that the chart puts in front of an image. */
 export function resolveImageRegistry(
   values: JsonObject,
   imagePath: Path,
-): { readonly path: Path; readonly name: string; readonly isPrivate: boolean } {
+): { readonly path: Path; readonly name: string } {
   const hasDefault = read.string(values, defaultRegistrySettingPath) !== ''
   const path = hasDefault ? defaultRegistrySettingPath : [...imagePath, 'registry']
-  const name = read.string(values, path)
-  return { path, name, isPrivate: !publicRegistries.includes(name) }
+  return { path, name: read.string(values, path) }
 }
+
+/** Returns the name of an image without its tag. */
+export function resolveImageName(values: JsonObject, imagePath: Path): string {
+  const repository = read.string(values, [...imagePath, 'repository'])
+  return [resolveImageRegistry(values, imagePath).name, repository].filter(Boolean).join('/')
+}
+
+const upstreamImagePatterns: readonly RegExp[] = [
+  /^ghcr\.io\/loft-sh\/(?:vcluster(?:-oss|-pro|-pro-fips)?|kubernetes(?:-fips)?)$/,
+  /^registry\.k8s\.io\/(?:etcd|kube-(?:apiserver|controller-manager|scheduler))$/,
+  /^quay\.io\/coreos\/etcd$/,
+  /^(?:docker\.io\/)?(?:rancher\/k3s|k0sproject\/k0s)$/,
+]
+
+/** We know the tags only of upstream's images. Any other, even in a public registry, may have any tag. */
+export const isUpstreamImage = (imageName: string): boolean =>
+  upstreamImagePatterns.some((pattern) => pattern.test(imageName))
 
 /** The init container that writes host names into pods of StatefulSets. */
 export const rewriteHostsPath = splitDottedPath('sync.toHost.pods.rewriteHosts')

@@ -1,4 +1,4 @@
-import { HelmError } from '../helm-error.ts'
+import { HelmError, isBeyondOurEngine, lookupFeature } from '../helm-error.ts'
 import { Evaluator, type EvaluatorEnvironment } from './evaluate.ts'
 import type { MissingKeyMode } from './fields-and-arguments.ts'
 import type { GoFunctionTable } from './function.ts'
@@ -112,6 +112,7 @@ interface SharedState {
   /** Caches the parsed form of each string that `tpl` has rendered. */
   readonly programsByText: Map<string, TemplateProgram>
   includeDepth: number
+  lookupCount: number
 }
 
 /**
@@ -133,7 +134,13 @@ export class TemplateRun implements EvaluatorEnvironment {
   }
 
   static start(templates: TemplateSet, budget: WorkBudget, context: RunContext): TemplateRun {
-    return new TemplateRun(templates, { budget, context, programsByText: new Map(), includeDepth: 0 })
+    return new TemplateRun(templates, {
+      budget,
+      context,
+      programsByText: new Map(),
+      includeDepth: 0,
+      lookupCount: 0,
+    })
   }
 
   /** Starts a run that only renders strings, and has no template files. */
@@ -167,9 +174,20 @@ export class TemplateRun implements EvaluatorEnvironment {
     return text
   }
 
+  noteLookup(): void {
+    this.shared.lookupCount++
+  }
+
   /** Implements Helm's `tpl`. The text can include every template of the set. */
   renderString(text: string, data: GoValue): string {
-    return removeMissingValuePlaceholders(this.renderKeepingPlaceholders(text, data))
+    const earlierLookupCount = this.shared.lookupCount
+    try {
+      return removeMissingValuePlaceholders(this.renderKeepingPlaceholders(text, data))
+    } catch (error) {
+      // With the object that `helm install` finds, the template may well work.
+      const followsLookup = error instanceof HelmError && this.shared.lookupCount > earlierLookupCount
+      throw followsLookup && !isBeyondOurEngine(error) ? createUnsupportedError(lookupFeature) : error
+    }
   }
 
   /** Renders a string as Go itself does, with the placeholder `<no value>` for each missing value. */

@@ -84,6 +84,8 @@ export interface TemplateEngineServices {
   /** The current time in milliseconds since 1970. */
   readonly nowMs: number
   include(name: string, data: GoValue): string
+  /** Notes that a template has asked for an object of the cluster. */
+  noteLookup(): void
   /** Renders a string as a template. */
   renderString(text: string, data: GoValue): string
 }

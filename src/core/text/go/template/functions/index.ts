@@ -120,7 +120,10 @@ const engineFunctions: GoFunctionTable = {
 
 /** There is no cluster or DNS server to ask, so these find nothing, as in `helm template`. */
 const networkFunctions: GoFunctionTable = {
-  lookup: defineGoFunction(['string', 'string', 'string', 'string'], () => ({})),
+  lookup: defineGoFunction(['string', 'string', 'string', 'string'], (_, engine) => {
+    engine.noteLookup()
+    return {}
+  }),
   getHostByName: defineGoFunction(['string'], () => ''),
 }
 
