@@ -15,7 +15,7 @@ const buildPool = (pool: string, fields = {}) =>
 const host = printWizardTable(
   'host',
   ...buildPool('apps'),
-  ...buildPool('vcpool', { TAINTS: 'dedicated', EFFECTS: 'NoSchedule' }),
+  ...buildPool('vcpool', { TAINTS: 'dedicated', 'TAINT-VALUES': 'vc', EFFECTS: 'NoSchedule' }),
 )
 /** Another title makes the column unknown, as if an earlier release had printed the table. */
 const earlierHost = host.replace('AGENTPOOL', 'SOMETHING')
@@ -40,7 +40,7 @@ function run(command: string, output: string, scheduling = {}, ...args: readonly
 test.each([host, `${earlierHost}\n${labelTable}`])(
   'a tainted pool takes the pods only with a toleration: %#',
   async (output) => {
-    expect((await run('lint', output)).out).toMatch(/No node can run .*taint dedicated: vcpool-a/)
+    expect((await run('lint', output)).out).toMatch(/No node can run .*taint dedicated=vc: vcpool-a/)
     const { out } = await run('whatif', output, { tolerations: [{ key: 'dedicated', operator: 'Exists' }] })
     expect(out).toMatch(/my-vcluster-0 +node vcpool-a/)
     expect(out).toContain('Assumes empty nodes')
@@ -62,3 +62,11 @@ test('a pool of Karpenter may exist without a node', async () => {
   const nodeSelector = { 'karpenter.sh/nodepool': 'vcpool' }
   expect((await run('lint', host, { nodeSelector })).code).toBe(0)
 })
+
+test.each([
+  { value: 'vc', output: host, code: 0 },
+  { value: 'other', output: host, code: 1 },
+  { value: 'other', output: host.replace('TAINT-VALUES', 'OTHER-VALUES'), code: 0 },
+])('a toleration of the value $value exits with $code', async ({ value, output, code }) =>
+  expect((await run('lint', output, { tolerations: [{ key: 'dedicated', value }] })).code).toBe(code),
+)

@@ -26,6 +26,7 @@ export const hostColumns = {
   CPU: '.status.allocatable.cpu',
   MEMORY: '.status.allocatable.memory',
   TAINTS: '.spec.taints[*].key',
+  'TAINT-VALUES': '.spec.taints[*].value',
   EFFECTS: '.spec.taints[*].effect',
   ...labelColumns,
   KARPENTER: String.raw`.metadata.labels.karpenter\.sh/controller`,
@@ -76,7 +77,13 @@ export const virtualClusterKindsArgument = 'statefulsets,deployments,pods,persis
  * Outputs of earlier releases lack these columns. Add each new column here, and never as the last one of its
  * table, which shows that the lines are complete.
  */
-const optionalColumns = new Set([...labelsByColumnTitle.keys(), 'KARPENTER', 'SCOPES', 'SELECTOR'])
+const optionalColumns = new Set([
+  ...labelsByColumnTitle.keys(),
+  'TAINT-VALUES',
+  'KARPENTER',
+  'SCOPES',
+  'SELECTOR',
+])
 
 const { KIND, NAMESPACE, NAME, ENFORCE, QUOTA, USED, SCOPES, SELECTOR, LIMITS } = hostColumns
 

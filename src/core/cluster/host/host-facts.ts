@@ -84,6 +84,7 @@ export interface HostReadRecord {
 
 export interface Taint {
   readonly key: string
+  readonly value?: string | undefined
   readonly effect: string
 }
 

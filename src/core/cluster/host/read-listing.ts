@@ -66,8 +66,7 @@ function readWizardTable({ columns, rows, brokenRows }: PrintedTable, wizardTabl
   for (const row of rows) {
     if (row['KIND'] === 'ServiceAccount') provenNamespace = row['NAMESPACE']
     const object = hasReadableAmounts(row) ? readHostObject(convertRowToJson(row)) : null
-    // The tables of earlier releases lack some labels, which are then unread and not absent.
-    if (object?.kind === 'Node') objects.push({ ...object, labels: readNodeLabelCells(row, columns) })
+    if (object?.kind === 'Node') objects.push(omitUnreadFields(object, row, columns))
     else if (object) objects.push(object)
     else unreadRows.push(row)
   }
@@ -84,6 +83,22 @@ function readWizardTable({ columns, rows, brokenRows }: PrintedTable, wizardTabl
     provenNamespace,
     isClusterWide: spansNamespaces(objects),
     isOfOneObject: isOneNamespace(objects),
+  }
+}
+
+/** The tables of earlier releases lack some columns, whose fields are then unread and not absent. */
+function omitUnreadFields(
+  node: ParsedHostObject<'Node'>,
+  row: CellsByColumn,
+  columns: ReadonlySet<string>,
+): ParsedHostObject<'Node'> {
+  // kubectl skips the taints without a value, so the others can be assigned only if all or none have one.
+  const valueCount = row['TAINT-VALUES']?.split(',').length ?? 0
+  const areValuesRead = columns.has('TAINT-VALUES') && [0, node.taints?.length].includes(valueCount)
+  return {
+    ...node,
+    labels: readNodeLabelCells(row, columns),
+    taints: areValuesRead ? node.taints : node.taints?.map(({ key, effect }) => ({ key, effect })),
   }
 }
 

@@ -75,6 +75,7 @@ function readHelmRelease(entry: JsonObject): ParsedHostObject | null {
 function readNodeFields(node: JsonObject): KindFields<'Node'> {
   const taints = read.objectList(node, ['spec', 'taints']).map((taint) => ({
     key: read.scalarAsString(taint, ['key']),
+    value: read.scalarAsString(taint, ['value']),
     effect: read.scalarAsString(taint, ['effect']),
   }))
   return {

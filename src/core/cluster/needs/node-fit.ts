@@ -80,7 +80,7 @@ function describeUnusableState({ ready, schedulable, os }: HostNode): string | n
 }
 
 /**
- * Checks whether a toleration matches a taint. The values of taints are not known, so they are not compared.
+ * Checks whether a toleration matches a taint. A value that was not read is assumed to match.
  */
 export function isTolerated(taint: Taint, tolerations: readonly JsonObject[]): boolean {
   return tolerations.some((toleration) => {
@@ -89,7 +89,11 @@ export function isTolerated(taint: Taint, tolerations: readonly JsonObject[]): b
     // A toleration without a key matches every key, and one without an effect matches every effect.
     const matchesKey = key === '' || key === taint.key
     const matchesEffect = effect === '' || effect === taint.effect
-    return matchesKey && matchesEffect
+    const matchesValue =
+      taint.value === undefined ||
+      !['', 'Equal'].includes(read.string(toleration, ['operator'])) ||
+      read.scalarAsString(toleration, ['value']) === taint.value
+    return matchesKey && matchesEffect && matchesValue
   })
 }
 
@@ -118,7 +122,7 @@ function describeBlockingTaint(
   )
   if (!taint) return null
   const shortKey = taint.key.replace(keyPrefixPattern, '')
-  return t`taint ${shortKey}`
+  return t`taint ${taint.value ? `${shortKey}=${taint.value}` : shortKey}`
 }
 
 /**

@@ -31,7 +31,7 @@ const nodeSchema = z.strictObject({
   runsControlPlane: z.nullable(flag),
   // It is a control-plane node of the host cluster.
   isControlPlane: flag,
-  taints: nullableList(z.strictObject({ key: text, effect: text })),
+  taints: nullableList(z.strictObject({ key: text, value: z.optional(text), effect: text })),
   roles: z.optional(z.array(text)),
   hasKarpenterLabel: z.optional(z.literal(true)),
   labels: z.optional(z.record(text, nullableText)),
