@@ -1,5 +1,6 @@
 import type { Finding } from '../core/checks/engine/rule.ts'
 import type { InstallerDetails, Release } from '../core/index.ts'
+import type { AvoidingChanges } from '../core/cluster/needs/avoiding-changes.ts'
 import type { Manifest } from '../core/chart/render/chart.ts'
 import type { JsonObject } from '../core/text/json.ts'
 import type { Runbook } from '../operate/runbook/runbook.ts'
@@ -48,7 +49,7 @@ interface ValuesAnalysis {
   /** The overrides merged with the chart defaults. */
   readonly effectiveValues: JsonObject
   readonly manifests: readonly Manifest[]
-  /** Renders the same chart with other values. Returns none if it rejects them. */
-  readonly renderManifests?: (values: JsonObject) => readonly Manifest[]
+  /** Only for a text about missing rights. */
+  readonly avoidingChanges?: AvoidingChanges
   readonly findings: readonly Pick<Finding, 'rule' | 'paths' | 'title' | 'message' | 'traits'>[]
 }

@@ -5,9 +5,11 @@ import {
   pickStatedReleaseFields,
   resolveInstaller,
   type DerivedView,
+  type JsonObject,
   formatChartVersion,
   getValuesFileName,
 } from '../../core/index.ts'
+import { findAvoidingChanges, mentionsMissingRights } from '../../core/cluster/needs/avoiding-changes.ts'
 import { initialConfig } from '../base/state/initial-config.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { renderConfigManifests } from '../base/state/wizard-state.ts'
@@ -47,7 +49,7 @@ export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: U
     release: { ...(isOwnTrial ? config.release : pickStatedReleaseFields(config)), ...nonEmptyNames },
     chartVersion:
       runningRelease?.version ?? (runningRelease ? formatChartVersion(runningRelease.chart) : undefined),
-    ...(canUseView && { valuesAnalysis: pickValuesAnalysis(view) }),
+    ...(canUseView && { valuesAnalysis: pickValuesAnalysis(view, text) }),
     installer: isInstallerKnown ? installer : null,
     ...(symptomId !== null && { symptomChoiceId: symptomId }),
   }
@@ -67,12 +69,16 @@ export function hasOpenValuesFile(): boolean {
 }
 
 /** Accepted (muted) findings are included, because they can still be the cause. */
-function pickValuesAnalysis(view: DerivedView): NonNullable<DiagnosisInput['valuesAnalysis']> {
+function pickValuesAnalysis(view: DerivedView, text: string): NonNullable<DiagnosisInput['valuesAnalysis']> {
+  const { config } = getWizardState()
+  const render = (overrides: JsonObject) => renderConfigManifests({ ...config, overrides })
   const allFindings = [...view.findings, ...view.mutedFindings]
   return {
     effectiveValues: view.effectiveValues,
     manifests: view.manifests,
-    renderManifests: (overrides) => renderConfigManifests({ ...getWizardState().config, overrides }),
+    ...(mentionsMissingRights(text) && {
+      avoidingChanges: findAvoidingChanges({ ...view, overrides: config.overrides }, render),
+    }),
     findings: allFindings.map(({ rule, paths, title, message, traits = {} }) => ({
       rule,
       paths,

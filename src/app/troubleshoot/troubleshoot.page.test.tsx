@@ -13,7 +13,7 @@ import { initialConfig, setInitialConfig } from '../base/state/initial-config.ts
 vi.mock('./ask-diagnosis.ts', () => ({
   diagnosisClient: new DiagnosisClient((onReply) => {
     const serve = serveDiagnoses(onReply)
-    return { post: (request) => void serve(request), end: () => {} }
+    return { post: (request) => void serve(structuredClone(request)), end: () => {} }
   }),
 }))
 
@@ -304,4 +304,11 @@ test.each([
   expect(useDiagnosisState.getState().knownMessage?.about.namespace).toBe(namespace)
   await user.click(link)
   await waitFor(() => expect(document.activeElement?.closest(`[data-path$="${row}"]`)).toBeTruthy())
+})
+
+test('a forbidden ClusterRole in the trial of the form leads to the setting that avoids it', async () => {
+  const { user } = await openBroken()
+  await user.paste(`pod/${defaultConfig.release.name}-trial-control-plane-1of2 created (server dry run)
+Error from server (Forbidden): error when creating "STDIN": clusterroles is forbidden: User "dev" cannot create resource "clusterroles" in API group "" at the cluster scope`)
+  await waitFor(() => expect(pageText()).toContain('Or do without clusterroles. Set rbac.'))
 })

@@ -41,7 +41,7 @@ test.each([
   {
     text: clusterRoleError,
     values: realNodes,
-    advice: /avoids clusterroles\. Remove sync.fromHost.nodes\.$/m,
+    advice: /without clusterroles\. Remove sync.fromHost.nodes\.$/m,
   },
   {
     text: clusterRoleError,
@@ -52,7 +52,7 @@ test.each([
     text: roleError,
     values: budgets,
     advice:
-      /pods\/status \(patch, update\); .*\n.*avoids poddisruptionbudgets.policy\. Remove sync.toHost.podDisruptionBudgets\.$/m,
+      /pods\/status \(patch, update\); .*\n.*without poddisruptionbudgets.policy\. Remove sync.toHost.podDisruptionBudgets\.$/m,
   },
   {
     text: `Error from server (Forbidden): ${deny('list', 'secrets')}`,

@@ -1,4 +1,5 @@
 import { describeUnreadyPods } from '../../core/cluster/host/index.ts'
+import { findAvoidingChanges, mentionsMissingRights } from '../../core/cluster/needs/avoiding-changes.ts'
 import { derive, deriveManifests } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject, type LoadedChart, deriveTopology } from '../../core/index.ts'
 import type { ImportedRelease } from '../../import/index.ts'
@@ -165,7 +166,7 @@ function buildDiagnosisInput(
     // The version of a wrapper chart says nothing about vCluster.
     chartVersion: wrapperKey === undefined ? chartVersion : undefined,
     installer: resolveInstallerDetails(request, importResult),
-    valuesAnalysis: renderAsNewInstallation(chart, values),
+    valuesAnalysis: renderAsNewInstallation(chart, values, inputWithoutValues.text),
     buildRunbook: createRunbookBuilder(chart, values),
   }
 }
@@ -198,12 +199,13 @@ function resolveInstallerDetails(
 function renderAsNewInstallation(
   chart: LoadedChart,
   overrides: JsonObject,
+  text: string,
 ): NonNullable<DiagnosisInput['valuesAnalysis']> {
   const config = { ...defaultConfig, chart: chart.catalog.minor, overrides }
-  return {
-    ...derive(config, chart, createCliDeriveOptions()),
-    renderManifests: (values) => deriveManifests({ ...config, overrides: values }, chart),
-  }
+  const view = derive(config, chart, createCliDeriveOptions())
+  if (!mentionsMissingRights(text)) return view
+  const render = (values: JsonObject) => deriveManifests({ ...config, overrides: values }, chart)
+  return { ...view, avoidingChanges: findAvoidingChanges({ ...view, overrides }, render) }
 }
 
 /**

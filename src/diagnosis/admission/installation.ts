@@ -93,10 +93,7 @@ export function buildMissingRightsAnswer(
   const { cause } = likelyCause
   if (!['account-cannot-create', 'grant-more-than-held'].includes(symptom.id) || !cause.steps) return null
   const error = joinErrorLines(takeErrorLines(outputWithClusters.evidence.allLines, lineIndex))
-  const steps = adviseOnMissingRights(
-    error,
-    diagnosedCluster.mayDifferFromRequested ? { values: null } : input,
-  )
+  const steps = adviseOnMissingRights(error, diagnosedCluster.mayDifferFromRequested ? {} : input)
   if (steps.length === 0) return null
   const request = readDeniedRequest(error)
   const scopeOption = request?.isClusterWide ? '' : ' --namespace=$NS'

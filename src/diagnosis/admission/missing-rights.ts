@@ -1,14 +1,14 @@
-import type { JsonObject, Path } from '../../core/text/json.ts'
-import { formatPath, read } from '../../core/text/values/tree.ts'
+import type { Path } from '../../core/text/json.ts'
+import { formatPath } from '../../core/text/values/tree.ts'
 import { normalizeObjectKind } from '../../core/text/tables/kinds.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { t } from '../../i18n/index.ts'
 import type { DiagnosisInput } from '../input.ts'
-import { type AvoidingChange, findAvoidingChange } from './avoiding-change.ts'
+import type { AvoidingChange } from '../../core/cluster/needs/avoiding-changes.ts'
 
 // Names the rights that the account which installs a release lacks, and the change that makes them needless.
 
-type KnownValues = Pick<DiagnosisInput, 'values' | 'valuesAnalysis'>
+type KnownValues = Pick<DiagnosisInput, 'valuesAnalysis'>
 
 export interface RightsStep {
   readonly text: string
@@ -53,7 +53,7 @@ function adviseOnDeniedRequest(
       },
     ]
   // An installer reads each object before it writes it, and later changes and deletes it.
-  const verbs = isInstallation ? 'get, list, create, update, patch, delete' : verb
+  const verbs = isInstallation ? 'get, list, watch, create, update, patch, delete' : verb
   const askFor = (...resources: readonly string[]): RightsStep =>
     askForRights(
       resources.map((name) => ({ name, verbs })),
@@ -72,12 +72,12 @@ function adviseOnDeniedRequest(
     return [
       askFor('resourcequotas', 'limitranges'),
       {
-        text: t`To install without them, set policies.resourceQuota.enabled and policies.limitRange.enabled to false. Only the limits of the host cluster then apply.`,
+        text: t`Or do without them: set policies.resourceQuota.enabled and policies.limitRange.enabled to false. Only the limits of the host cluster then apply.`,
         settingPath: ['policies', resource === 'limitranges' ? 'limitRange' : 'resourceQuota', 'enabled'],
       },
     ]
   if (/^role(?:binding)?s$/.test(resource)) return [askFor('roles', 'rolebindings')]
-  const change = findAvoidingChange(known, (object) => isOfResource(object, resource))
+  const change = findAvoidingChange(known, normalizeObjectKind(resource))
   return [askFor(resource), ...(change ? [describeChange(resource, change)] : [])]
 }
 
@@ -95,17 +95,17 @@ function askForRights(
   }
 }
 
-const isOfResource = (object: JsonObject, resource: string): boolean =>
-  read.string(object, ['kind']).toLowerCase() === normalizeObjectKind(resource)
+const findAvoidingChange = ({ valuesAnalysis }: KnownValues, need: string): AvoidingChange | undefined =>
+  valuesAnalysis?.avoidingChanges?.get(need)
 
 function listStepsWithoutClusterRole(known: KnownValues): readonly RightsStep[] {
-  if (!known.valuesAnalysis)
+  if (!known.valuesAnalysis?.avoidingChanges)
     return [
       {
         text: t`Or disable what needs a ClusterRole, such as real nodes, ingress classes and storage classes. If the chart has rbac.enableVolumeSnapshotRules.enabled, also set that to false.`,
       },
     ]
-  const change = findAvoidingChange(known, ({ kind }) => kind === 'ClusterRole')
+  const change = findAvoidingChange(known, 'clusterrole')
   return change ? [describeChange('clusterroles', change)] : []
 }
 
@@ -127,7 +127,7 @@ function adviseOnRulesNotHeld(error: string, known: KnownValues): readonly Right
   if (/clusterrole(?:binding)?s\.rbac/.test(error))
     return [askForRights(rules, true), ...listStepsWithoutClusterRole(known)]
   const avoidableRules = rules.flatMap(({ resource, name }) => {
-    const change = findAvoidingChange(known, (object) => doesRoleGrant(object, resource))
+    const change = findAvoidingChange(known, resource)
     return change ? { name, change } : []
   })
   const changeSteps = [
@@ -138,13 +138,9 @@ function adviseOnRulesNotHeld(error: string, known: KnownValues): readonly Right
   return [askForRights(rules, false), ...changeSteps]
 }
 
-const doesRoleGrant = (object: JsonObject, resource: string): boolean =>
-  object['kind'] === 'Role' &&
-  read.objectList(object, ['rules']).some((rule) => read.list(rule, ['resources']).includes(resource))
-
 function describeChange(needs: string, { removedPaths, disabledPath }: AvoidingChange): RightsStep {
   const sentences = [
-    t`A change of the values avoids ${needs}.`,
+    t`Or do without ${needs}.`,
     removedPaths.length > 0 && t`Remove ${removedPaths.map(formatPath).join(', ')}.`,
     disabledPath &&
       t`Set ${formatPath(disabledPath)} to false. vCluster’s snapshots then cannot include volumes.`,
