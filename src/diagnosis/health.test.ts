@@ -175,7 +175,7 @@ test.each([
 test('only a workload needs an object with a synced name', () => {
   expect(findingOf('Error: configmap "cart-x-shop-x-blue" not found')).toMatchObject({
     about: { role: 'workload' },
-    answers: [{ title: 'The pod refers to a missing object' }],
+    answers: [{ title: 'vCluster has not copied cart-x-shop-x-blue from the virtual cluster' }],
   })
 })
 

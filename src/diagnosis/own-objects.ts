@@ -10,13 +10,14 @@ import type { Cause } from './symptoms/symptom.ts'
 const missingObjectPattern =
   /(?:secret|configmap|serviceaccount)s? \\?"(?<name>[a-z\d.-]{1,253})\\?" not found/
 
+const createsObject = ({ cause }: LikelyCause): boolean =>
+  cause.steps?.some((step) => step.createsMissingObject) === true
+
 /** Replaces the causes whose steps create the missing object, if that is one of vCluster's own. */
 export function avoidCreatingOwnObjects(
   causes: SelectedCauses,
   investigation: ProblemInvestigation,
 ): SelectedCauses {
-  const createsObject = ({ cause }: LikelyCause): boolean =>
-    cause.steps?.some((step) => step.createsMissingObject) === true
   const { mainCause, otherCauses } = causes
   const ownCause = [mainCause, ...otherCauses].some(createsObject) && explainOwnObject(investigation)
   if (!ownCause) return causes
@@ -31,7 +32,7 @@ function explainOwnObject(investigation: ProblemInvestigation): Cause | null {
   const { outputWithClusters, problemDetails } = investigation
   const message = outputWithClusters.evidence.messageLines[problemDetails.problem.lineIndex] ?? ''
   const name = missingObjectPattern.exec(message)?.groups?.['name'] ?? ''
-  const creator = findCreator(name, investigation)
+  const creator = findCreator(name, message, investigation)
   if (creator === null) return null
   const controlPlaneCheck = {
     checkCommand: 'kubectl describe pods --selector=app=vcluster,release=$VC --namespace=$NS',
@@ -67,11 +68,14 @@ function explainOwnObject(investigation: ProblemInvestigation): Cause | null {
 
 /** Kubernetes or the control plane creates the originals of these copies. */
 const systemCopyPattern = /^(?:kube-root-ca\.crt-x-|coredns-x-kube-system-x-)/
+/** etcd calls the volume "certs", and our backup job "pki". */
+const otherVolumePattern = /for volume \\?"(?!(?:certs|pki)\\?")/
 const ownNamePattern =
   /^vc-(?<chartPrefix>config-|coredns-|workload-)?(?<release>.+)|^(?<certsRelease>.+)-certs$/
 
 function findCreator(
   name: string,
+  message: string,
   { input, outputWithClusters, problemDetails }: ProblemInvestigation,
 ): 'control-plane' | 'chart' | 'syncer' | null {
   if (systemCopyPattern.test(name)) return 'control-plane'
@@ -80,11 +84,12 @@ function findCreator(
   if (release === undefined) return null
   const { subject, symptom } = problemDetails.problem
   const knownReleases = [...outputWithClusters.knownClusters.keys(), input.release?.name].filter(Boolean)
-  // Other software has Secrets that end in -certs too, but only the name of the pod shows that.
+  // Other software has Secrets that end in -certs too. Only the name of the pod or of the volume shows that.
   const isOfOtherPod =
     certsRelease !== undefined &&
-    subject.name !== undefined &&
-    !['etcd', 'backup'].some((part) => subject.name?.startsWith(`${release}-${part}`))
+    (subject.name === undefined
+      ? otherVolumePattern.test(message) && !release.includes('vcluster')
+      : !['etcd', 'backup'].some((part) => subject.name?.startsWith(`${release}-${part}`)))
   const mayBeRelease = !isOfOtherPod && (knownReleases.length === 0 || symptom.id === 'etcd-certs-missing')
   if (!knownReleases.includes(release) && !mayBeRelease) return null
   // The control plane's service account has the same name as the Secret with the kubeconfig.

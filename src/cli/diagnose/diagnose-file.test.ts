@@ -223,6 +223,7 @@ test.each([
   { text: event('blue-0', unmounted('vcluster-config', 'vc-config-blue')), saysCreate: false },
   { text: ofWorkload('Error: secret "db-x-shop-x-blue" not found'), saysCreate: false },
   { text: event('web-7b6fd44687-abcde', unmounted('certs', 'web-certs')), saysCreate: true },
+  { text: unmounted('tls', 'web-certs'), saysCreate: true },
   { text: event('blue-0', unmounted('login', 'vc-database')), saysCreate: true },
 ])('advice to create the object: $saysCreate for $text', async ({ text, saysCreate }) => {
   const { out, first } = await diagnose(text, {})

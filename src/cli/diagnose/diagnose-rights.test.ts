@@ -44,6 +44,10 @@ test.each([
     advice: /without clusterroles\. Remove sync.fromHost.nodes\.$/m,
   },
   {
+    text: helmError(deny('get', 'priorityclasses', 'at the cluster scope')),
+    advice: /whole cluster: priorityclasses \(get, /,
+  },
+  {
     text: clusterRoleError,
     chart: '0.38',
     advice: /clusterroles\. Set rbac.enableVolumeSnapshotRules.enabled to false/,

@@ -41,6 +41,7 @@ const listInAllNamespacesPattern =
   /cannot (?:list|watch) resource "(?!cluster)\w+" in API group "[\w.]*" at the cluster scope/
 
 const namespaceDenialPattern = /cannot (?:create|get|patch) resource "namespaces"/
+const clusterObjectDenialPattern = /cannot \w+ resource "\w+" in API group "[\w.-]*" at the cluster scope/
 const quotaDenialPattern = /cannot (?:create|patch|update|delete) resource "(?:resourcequotas|limitranges)"/
 
 /** Match an API group of Kubernetes itself, which no CRD provides: `in version "policy/v1beta1"`. */
@@ -138,7 +139,7 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
     mayComeFromEitherApiServer: true,
     patterns: [
       installationForbiddenPattern,
-      /(?:INSTALLATION|UPGRADE) FAILED: .{0,500}is forbidden: User "[^"]{1,253}" cannot \w+ resource/,
+      /(?:(?:INSTALLATION|UPGRADE) FAILED: |could not get information about the resource).{0,500}is forbidden: User "[^"]{1,253}" cannot \w+ resource/,
     ],
     meaning: 'This account lacks a right in the cluster.',
     causes: [
@@ -183,6 +184,13 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
         checkCommand: 'kubectl auth can-i create statefulsets --namespace=$NS',
         outputIfConfirmed: 'The answer is "no".',
         steps: [{ text: 'Ask an administrator for a role in the namespace $NS.' }],
+      },
+      {
+        title: 'The release has an object outside the namespace, and your account has no right to it',
+        supportingPatterns: [clusterObjectDenialPattern],
+        excludingPatterns: [/clusterrole|in the namespace "|cannot (?:list|watch) /, namespaceDenialPattern],
+        checkCommand: 'kubectl auth can-i --list',
+        steps: [{ text: 'Ask an administrator to install the chart.' }],
       },
       {
         title: 'Even the role admin may not write quotas or LimitRanges',
