@@ -98,7 +98,7 @@ test.describe('on a wide screen', () => {
     // Everything from the title to the last command is in sight. Only what is optional follows below.
     const main = page.getByRole('main')
     await expect(main.getByRole('heading', { level: 1 })).toBeInViewport({ ratio: 1 })
-    await expect(main.locator('ol').filter({ hasText: 'vcluster connect' })).toBeInViewport({ ratio: 1 })
+    await expect(main.locator('ol pre').filter({ hasText: 'vcluster connect' })).toBeInViewport({ ratio: 1 })
   })
 })
 

@@ -472,6 +472,7 @@ const entryPoints = new Set([
   'core/cluster/changes/index.ts',
   'core/cluster/host/index.ts',
   'core/cluster/secrets/index.ts',
+  'core/cluster/topology/trial/avoiding-changes.ts',
   'core/cluster/topology/trial/objects.ts',
   'core/checks/language/index.ts',
   'core/checks/text-findings.ts',

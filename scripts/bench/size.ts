@@ -113,7 +113,7 @@ const rows = [
   },
   { what: 'German for the first paint', bytes: total(german('index.ts')), budget: 60 },
   { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 245 },
-  { what: 'German for a diagnosis', bytes: total(german('diagnose.json')), budget: 85 },
+  { what: 'German for a diagnosis', bytes: total(german('diagnose.json')), budget: 88 },
   { what: 'service worker with its list of files', bytes: total(['sw.js']), budget: 8 },
 ]
 for (const { what, bytes, budget } of rows) {

@@ -1,6 +1,6 @@
 import type { Finding } from '../core/checks/engine/rule.ts'
 import type { InstallerDetails, Release } from '../core/index.ts'
-import type { AvoidingChanges } from '../core/cluster/needs/avoiding-changes.ts'
+import type { AvoidingChanges } from '../core/cluster/topology/trial/avoiding-changes.ts'
 import type { Manifest } from '../core/chart/render/chart.ts'
 import type { JsonObject } from '../core/text/json.ts'
 import type { Runbook } from '../operate/runbook/runbook.ts'

@@ -3,12 +3,13 @@ import { type TrialScripts, describeTrialLimits } from '../../core/exchange/inst
 import styles from './InstallSteps.module.css'
 import { RichText } from '../../ui/Text.tsx'
 import { ScriptBlock } from './ScriptBlock.tsx'
-import { read } from '../../core/text/values/tree.ts'
+import { getAtPath } from '../../core/index.ts'
 import { StatusText } from '../../ui/Panel.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { t } from '../../i18n/index.ts'
 
 const privilegedKindPattern = /^(?:Role|ClusterRole|ResourceQuota|LimitRange)$/
+const isPrivileged = (kind: unknown): boolean => typeof kind === 'string' && privilegedKindPattern.test(kind)
 
 const linkRenderers = { link: (words: string) => <a href="#broken">{words}</a> }
 
@@ -22,7 +23,7 @@ export function TrialRow({
   const mayLackRights = useWizard(
     ({ config, view }) =>
       Boolean(config.host?.forbidden) &&
-      view.manifests.some(({ object }) => privilegedKindPattern.test(read.string(object, ['kind']))),
+      view.manifests.some(({ object }) => isPrivileged(getAtPath(object, ['kind']))),
   )
   const [isOpenByChoice, setOpen] = useState<boolean | null>(null)
   const isOpen = isOpenByChoice ?? mayLackRights

@@ -9,10 +9,12 @@ import {
   formatChartVersion,
   getValuesFileName,
 } from '../../core/index.ts'
-import { findAvoidingChanges, mentionsMissingRights } from '../../core/cluster/needs/avoiding-changes.ts'
+import {
+  findAvoidingChanges,
+  mentionsMissingRights,
+} from '../../core/cluster/topology/trial/avoiding-changes.ts'
 import { initialConfig } from '../base/state/initial-config.ts'
-import { getWizardState } from '../base/state/store.ts'
-import { renderConfigManifests } from '../base/state/wizard-state.ts'
+import { getWizardState, renderConfigManifests } from '../base/state/store.ts'
 
 // Builds the input of a diagnosis on the Troubleshoot page: the pasted text, and what the page knows about
 // the virtual cluster.

@@ -1,5 +1,8 @@
 import { describeUnreadyPods } from '../../core/cluster/host/index.ts'
-import { findAvoidingChanges, mentionsMissingRights } from '../../core/cluster/needs/avoiding-changes.ts'
+import {
+  findAvoidingChanges,
+  mentionsMissingRights,
+} from '../../core/cluster/topology/trial/avoiding-changes.ts'
 import { derive, deriveManifests } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject, type LoadedChart, deriveTopology } from '../../core/index.ts'
 import type { ImportedRelease } from '../../import/index.ts'

@@ -5,7 +5,7 @@ import type { DerivedView } from '../derive-values.ts'
 import type { Finding } from './engine/rule.ts'
 import { describeEngineLimit } from '../text/go/helm-error.ts'
 import { isCheckConfirmed } from '../cluster/assumptions/confirm.ts'
-import { isCreatedByInstall } from '../cluster/needs/check.ts'
+import type { HostCheck } from '../cluster/needs/check.ts'
 import { isReadInNamespace, limitListIds } from '../cluster/topology/resources/read-namespaces.ts'
 
 // Sums up a configuration in a few words, such as "Ready" or "2 warnings", so that all parts of the page show
@@ -220,6 +220,10 @@ function summariseUnlicensedFeatures({ licenceFindings }: DerivedView): Readines
     shortTitle: t`Needs Platform`,
   }
 }
+
+/** Other preparations need something from the user, such as a password or another namespace. */
+export const isCreatedByInstall = ({ help, requiredObject }: HostCheck): boolean =>
+  help?.kind === 'preparation' && requiredObject.kind === 'Namespace'
 
 /** Lists the requirements for the host cluster that the status counts. */
 export const listRequirementsToArrange = ({

@@ -4,7 +4,7 @@ import { normalizeObjectKind } from '../../core/text/tables/kinds.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { t } from '../../i18n/index.ts'
 import type { DiagnosisInput } from '../input.ts'
-import type { AvoidingChange } from '../../core/cluster/needs/avoiding-changes.ts'
+import type { AvoidingChange } from '../../core/cluster/topology/trial/avoiding-changes.ts'
 
 // Names the rights that the account which installs a release lacks, and the change that makes them needless.
 

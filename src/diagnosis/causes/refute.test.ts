@@ -10,6 +10,7 @@ import { rankPossibleCauses } from './likely-causes.ts'
 import type { ValuesFileFacts } from './file-facts.ts'
 
 const noFile: ValuesFileFacts = {
+  errorLine: '',
   values: null,
   effectiveValues: null,
   chartVersion: null,

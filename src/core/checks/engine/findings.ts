@@ -1,4 +1,4 @@
-import { findPodSecurityLevel } from '../../cluster/host/host-cluster.ts'
+import { findPodSecurityLevel } from '../../cluster/topology/resources/known-objects.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
 import { compareSeverity } from '../../cluster/topology/severity.ts'
 import { deriveTopology } from '../../cluster/topology/topology.ts'

@@ -100,8 +100,9 @@ function needsRender({ overrides, release, cluster, host }: Config): boolean {
   if (cluster.previous || cluster.tool === 'flux' || host) return true
   if (ofObjects.has(JSON.stringify(overrides))) return true
   return (
-    /:null|"dataVolume"|"exportKubeConfig".*"namespace"|\{\{ fail /.test(JSON.stringify(overrides)) ||
-    (release.name + release.namespace).length >= 57
+    /:null|"dataVolume"|"exportKubeConfig".*"namespace"|\{\{ fail |\(lookup /.test(
+      JSON.stringify(overrides),
+    ) || (release.name + release.namespace).length >= 57
   )
 }
 

@@ -20,7 +20,7 @@ import type { CpuAndMemory } from '../needs/node-size.ts'
 /** A host node that can run these pods. `zone` is null without a zone label. */
 export interface SchedulableNode {
   readonly name: string
-  /** The node of the host cluster for which this one stands, if it is not known whether the pods select it. */
+  /** The real node for which this one stands, if it is not known whether the pods select it. */
   readonly realName?: string
   readonly zone: string | null
   /** What it can allocate. Missing if that is unknown, or if the host cluster creates nodes on demand. */

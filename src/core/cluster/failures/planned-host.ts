@@ -69,7 +69,7 @@ export function modelHostCluster(
   return modelMadeUpNodes(hostKnowledge, workloads, shouldIncludeEmptyNodes)
 }
 
-/** If the pods may select other nodes, the real ones give only the largest possible number and their zones. */
+/** If the pods may select other nodes, the real ones give only an upper bound and the zones. */
 function toStandIns(model: HostModel, keepsRealNames: boolean): HostModel {
   const nodes = model.nodes.map(({ name, zone }, index) =>
     keepsRealNames ? { name, zone } : { name: String(index + 1), realName: name, zone },

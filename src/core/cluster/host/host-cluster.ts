@@ -1,23 +1,7 @@
 import type { StatedClusterFacts } from '../../config.ts'
-import type { HostFacts, HostNode, ObjectListId, Taint } from './host-facts.ts'
+import type { HostFacts, HostNode, Taint } from './host-facts.ts'
 
 // Answers questions about the host cluster from its facts, which were parsed from the output of kubectl.
-
-/** Includes objects that were only looked up, so the result never proves that another one is missing. */
-export function listKnownObjects<Id extends ObjectListId>(
-  facts: HostFacts | null | undefined,
-  id: Id,
-): HostFacts[Id] {
-  return (facts?.[id] ?? facts?.lookedUp?.[id] ?? null) as HostFacts[Id]
-}
-
-/** Returns undefined if the level was not read, and null if the namespace has none. */
-export function findPodSecurityLevel(
-  facts: HostFacts | null | undefined,
-  namespace: string,
-): string | null | undefined {
-  return listKnownObjects(facts, 'namespaces')?.find(({ name }) => name === namespace)?.enforce
-}
 
 /** Lists the nodes that can run the pods of a virtual cluster. Returns null if no nodes were read. */
 export function listUsableHostNodes(facts: HostFacts): readonly HostNode[] | null {

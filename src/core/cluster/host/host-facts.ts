@@ -31,7 +31,7 @@ export interface HostFacts {
   readonly readNamespaces?: { readonly [Id in LimitListId]?: readonly string[] | undefined } | undefined
   /**
    * Objects that are known to exist, although their list was not read. They prove nothing about other
-   * objects, so they are kept apart from the lists. Quotas and LimitRanges are here if they name no namespace.
+   * objects, so they are kept apart from the lists. So are quotas and LimitRanges that name no namespace.
    */
   readonly lookedUp?: SomeHostLists | undefined
   /** `virtualClusters` has only those that were looked up. */

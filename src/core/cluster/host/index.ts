@@ -7,14 +7,14 @@ export type * from './host-facts.ts'
 export {
   summariseHostCluster,
   countTaintedNodes,
-  listKnownObjects,
   listUsableHostNodes,
   hasAutomaticNodeProvisioning,
 } from './host-cluster.ts'
+export { listKnownObjects } from '../topology/resources/known-objects.ts'
 export { describeUnreadyPods } from './unready-pods.ts'
 export { explainMissingFacts, type ParsedHostOutput, parseKubectlOutput } from './read-host.ts'
 export { type RunningClusterHealth, predictHealthAfterNodeFailure } from './running-outcomes.ts'
 export { platformTitles } from './platform-titles.ts'
 export { mergeHostFacts } from './update-facts.ts'
 export { describeUnreadFacts, type NeededFacts } from './unread-facts.ts'
-export { hostListIds, objectListIds } from './host-facts.ts'
+export { objectListIds } from './host-facts.ts'

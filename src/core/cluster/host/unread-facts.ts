@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { isReadInNamespace, limitListIds, listReadNamespaces } from '../topology/resources/read-namespaces.ts'
 import { buildNamespaceCommands } from './commands.ts'
-import { findPodSecurityLevel } from './host-cluster.ts'
+import { findPodSecurityLevel } from '../topology/resources/known-objects.ts'
 import { type HostFacts, type HostListId, hostListIds, type UnusedReason } from './host-facts.ts'
 
 // Says what the facts about a host cluster lack. Every command and view that uses them shows this note.

@@ -10,7 +10,7 @@ import type {
   RunningVirtualCluster,
   Taint,
 } from './host-facts.ts'
-import { listKnownObjects } from './host-cluster.ts'
+import { listKnownObjects } from '../topology/resources/known-objects.ts'
 
 // Merges the facts about a host cluster when the user pastes more output of kubectl.
 

@@ -94,10 +94,6 @@ export interface AnsweredCheck extends HostCheck {
   readonly isMet: boolean | null
 }
 
-/** Other preparations need something from the user, such as a password or another namespace. */
-export const isCreatedByInstall = ({ help, requiredObject }: HostCheck): boolean =>
-  help?.kind === 'preparation' && requiredObject.kind === 'Namespace'
-
 /** The check titles for cluster-scoped objects, by kind. */
 const titleBuildersByKind = {
   CSIDriver: (name: string) => t`The CSI driver ${name} is installed`,

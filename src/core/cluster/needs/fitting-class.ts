@@ -1,4 +1,4 @@
-import { listKnownObjects } from '../host/host-cluster.ts'
+import { listKnownObjects } from '../topology/resources/known-objects.ts'
 import type { StatedClusterFacts } from '../../config.ts'
 import {
   cloudDiskDrivers,

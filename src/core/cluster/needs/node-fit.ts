@@ -170,8 +170,8 @@ export function selectsUnreadLabels(host: HostFacts | null, { podSpec }: Pick<Wo
 }
 
 /**
- * Checks whether the facts tell which of the real nodes the pods select. On a host that adds nodes, no node is
- * ruled out, so all must match.
+ * Checks whether the facts tell which of the real nodes the pods select. On a host that adds nodes, no
+ * node is ruled out, so all must match.
  */
 export function areSelectedNodesKnown(host: HostFacts, podTemplate: PodTemplate): boolean {
   const nodes = host.nodes ?? []

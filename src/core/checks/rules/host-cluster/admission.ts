@@ -1,4 +1,4 @@
-import { findPodSecurityLevel } from '../../../cluster/host/host-cluster.ts'
+import { findPodSecurityLevel } from '../../../cluster/topology/resources/known-objects.ts'
 import { t } from '../../../../i18n/index.ts'
 import type { Platform } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'

@@ -1,4 +1,4 @@
-import { findPodSecurityLevel } from '../../../cluster/host/host-cluster.ts'
+import { findPodSecurityLevel } from '../../../cluster/topology/resources/known-objects.ts'
 import { t } from '../../../../i18n/index.ts'
 import type { HostFacts } from '../../../cluster/host/host-facts.ts'
 import { addRestrictedLevelAdvice, findWorkloadsRejectedByLevel } from './rejected-workloads.ts'

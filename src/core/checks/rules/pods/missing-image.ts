@@ -3,7 +3,7 @@ import { isUpstreamImage, resolveImageName } from '../../../cluster/topology/ima
 import type { JsonObject, Path } from '../../../text/json.ts'
 import type { RawFinding } from '../../engine/rule.ts'
 
-/** Takes an error which says that a name or tag does not exist. For another image than upstream's, it warns. */
+/** For any image but upstream's, lowers the error that a name or tag does not exist to a warning. */
 export function limitToUpstreamImage(values: JsonObject, imagePath: Path, finding: RawFinding): RawFinding {
   const imageName = resolveImageName(values, imagePath)
   if (isUpstreamImage(imageName)) return finding

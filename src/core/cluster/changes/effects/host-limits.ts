@@ -1,4 +1,4 @@
-import { findPodSecurityLevel } from '../../host/host-cluster.ts'
+import { findPodSecurityLevel } from '../../topology/resources/known-objects.ts'
 import { type BillionthsByResource, formatExactQuantity } from '../../../text/kubernetes/exact-quantities.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
 import type { EffectId } from '../effect-kinds.ts'

@@ -1,7 +1,7 @@
-import type { Manifest } from '../../chart/render/chart.ts'
-import { isObject, type JsonObject, type Path } from '../../text/json.ts'
-import { getAtPath, read, setAtPath, splitDottedPath, unsetAtPath } from '../../text/values/tree.ts'
-import { listObjectsOfManifests } from '../topology/workloads.ts'
+import type { Manifest } from '../../../chart/render/chart.ts'
+import { isObject, type JsonObject, type Path } from '../../../text/json.ts'
+import { getAtPath, read, setAtPath, splitDottedPath, unsetAtPath } from '../../../text/values/tree.ts'
+import { listObjectsOfManifests } from '../workloads.ts'
 
 // Whoever installs a release needs rights for each kind of its objects, and for all that its Role grants.
 // Only the chart knows which settings bring these needs, so it is rendered with parts of the values.
@@ -58,12 +58,15 @@ export function findAvoidingChanges(
   }
 
   function findChange(need: string): AvoidingChange | null {
-    const isAvoidedWith = (values: JsonObject): boolean => findNeeds(values).size > 0 && !findNeeds(values).has(need)
+    const isAvoidedWith = (values: JsonObject): boolean =>
+      findNeeds(values).size > 0 && !findNeeds(values).has(need)
     if (!isAvoidedWith(disableSnapshotRules({}))) return null
     const removedPaths = listCauses(need, [])
     const remainingValues = removedPaths.reduce((values, path) => unsetAtPath(values, path), overrides)
     if (isAvoidedWith(remainingValues)) return { removedPaths, disabledPath: null }
-    return isAvoidedWith(disableSnapshotRules(remainingValues)) ? { removedPaths, disabledPath: snapshotRulesPath } : null
+    return isAvoidedWith(disableSnapshotRules(remainingValues))
+      ? { removedPaths, disabledPath: snapshotRulesPath }
+      : null
   }
 
   return new Map(
@@ -81,4 +84,5 @@ function listNeeds(object: JsonObject): readonly string[] {
 }
 
 /** Finding the changes takes many renderings, which only an error about rights is worth. */
-export const mentionsMissingRights = (text: string): boolean => /is forbidden: user/i.test(text) || text.includes('RBAC')
+export const mentionsMissingRights = (text: string): boolean =>
+  /is forbidden: user/i.test(text) || text.includes('RBAC')
