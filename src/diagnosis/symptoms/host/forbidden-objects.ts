@@ -195,7 +195,10 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       {
         title: 'Even the role admin may not write quotas or LimitRanges',
         supportingPatterns: [quotaDenialPattern],
-        excludingPatterns: [/cannot (?:get|list|watch) resource/],
+        excludingPatterns: [
+          /cannot (?:get|list|watch) resource|at the cluster scope/,
+          namespaceDenialPattern,
+        ],
         checkCommand: 'kubectl auth can-i create resourcequotas --namespace=$NS',
         outputIfConfirmed: 'The answer is "no".',
         steps: [{ text: 'Ask an administrator for a role in the namespace $NS.' }],
