@@ -223,12 +223,20 @@ test.each([
   { text: event('blue-0', unmounted('vcluster-config', 'vc-config-blue')), saysCreate: false },
   { text: ofWorkload('Error: secret "db-x-shop-x-blue" not found'), saysCreate: false },
   { text: event('web-7b6fd44687-abcde', unmounted('certs', 'web-certs')), saysCreate: true },
-  { text: unmounted('tls', 'web-certs'), saysCreate: true },
   { text: event('blue-0', unmounted('login', 'vc-database')), saysCreate: true },
 ])('advice to create the object: $saysCreate for $text', async ({ text, saysCreate }) => {
   const { out, first } = await diagnose(text, {})
   expect(/Create the (?:object|named)/.test(out)).toBe(saysCreate)
   expect(first?.never.join().includes('Do not create')).toBe(!saysCreate)
+})
+
+test.each([
+  ['tls', 'web-certs', true],
+  ['pki', 'web-certs', false],
+  ['tls', 'my-vcluster-certs', false],
+])('without any name, the volume %s and the Secret %s', async (volume, secret, saysCreate) => {
+  const { out } = await tryRun(['diagnose'], { '-': unmounted(volume, secret) })
+  expect(out.includes('Create the object')).toBe(saysCreate)
 })
 
 test.each([
