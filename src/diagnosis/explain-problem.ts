@@ -55,7 +55,11 @@ export function explainProblem(
 
   // 2. Select the possible causes, and build an answer for each.
   const fileFacts = collectValuesFileFacts(investigation)
-  const causes = avoidCreatingOwnObjects(selectCauses(investigation, fileFacts), investigation)
+  const causes = avoidCreatingOwnObjects(
+    selectCauses(investigation, fileFacts),
+    investigation,
+    fileFacts.errorLine,
+  )
   const generalCommand = suggestGeneralCommand(investigation)
   const { evidence: parsedOutput } = outputWithClusters
   const mainAnswer = replaceCheckIfAlreadyPasted(

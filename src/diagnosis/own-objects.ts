@@ -17,9 +17,11 @@ const createsObject = ({ cause }: LikelyCause): boolean =>
 export function avoidCreatingOwnObjects(
   causes: SelectedCauses,
   investigation: ProblemInvestigation,
+  errorLine: string,
 ): SelectedCauses {
   const { mainCause, otherCauses } = causes
-  const ownCause = [mainCause, ...otherCauses].some(createsObject) && explainOwnObject(investigation)
+  const ownCause =
+    [mainCause, ...otherCauses].some(createsObject) && explainOwnObject(errorLine, investigation)
   if (!ownCause) return causes
   return {
     ...causes,
@@ -28,9 +30,7 @@ export function avoidCreatingOwnObjects(
   }
 }
 
-function explainOwnObject(investigation: ProblemInvestigation): Cause | null {
-  const { outputWithClusters, problemDetails } = investigation
-  const message = outputWithClusters.evidence.messageLines[problemDetails.problem.lineIndex] ?? ''
+function explainOwnObject(message: string, investigation: ProblemInvestigation): Cause | null {
   const name = missingObjectPattern.exec(message)?.groups?.['name'] ?? ''
   const creator = findCreator(name, message, investigation)
   if (creator === null) return null

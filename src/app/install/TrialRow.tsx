@@ -3,7 +3,6 @@ import { type TrialScripts, describeTrialLimits } from '../../core/exchange/inst
 import styles from './InstallSteps.module.css'
 import { RichText } from '../../ui/Text.tsx'
 import { ScriptBlock } from './ScriptBlock.tsx'
-import { getAtPath } from '../../core/index.ts'
 import { StatusText } from '../../ui/Panel.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { t } from '../../i18n/index.ts'
@@ -22,8 +21,7 @@ export function TrialRow({
   // The role admin holds neither all that the chart's Role grants, nor anything outside its namespace.
   const mayLackRights = useWizard(
     ({ config, view }) =>
-      Boolean(config.host?.forbidden) &&
-      view.manifests.some(({ object }) => isPrivileged(getAtPath(object, ['kind']))),
+      Boolean(config.host?.forbidden) && view.manifests.some(({ object }) => isPrivileged(object?.['kind'])),
   )
   const [isOpenByChoice, setOpen] = useState<boolean | null>(null)
   const isOpen = isOpenByChoice ?? mayLackRights

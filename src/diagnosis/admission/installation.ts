@@ -7,7 +7,7 @@ import { mayBeInNamespace } from '../evidence/clusters.ts'
 import { classifyKind, denialPattern, findDeniedObject, takeErrorLines } from '../evidence/denials.ts'
 import { type SubjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import { type Rejection, adviseOnRejections } from './advice.ts'
-import { joinErrorLines } from './join-error.ts'
+import { joinErrorLines, readWholeError } from './join-error.ts'
 import { adviseOnMissingRights, readDeniedRequest } from './missing-rights.ts'
 import { findNamedContainers, findPartByContainer, removeNames, splitViolations } from './violation.ts'
 import { buildSettingAtFault } from '../setting.ts'
@@ -61,9 +61,9 @@ export function buildTenantLimitsAnswer(
   investigation: ProblemInvestigation,
   fileFacts: ValuesFileFacts,
 ): CauseAnswer | null {
-  const { symptom, subject, lineIndex } = investigation.problemDetails.problem
+  const { symptom, subject } = investigation.problemDetails.problem
   if (!['webhook-denies', 'admission-policy-denies'].includes(symptom.id)) return null
-  const error = joinErrorLines(takeErrorLines(investigation.outputWithClusters.evidence.allLines, lineIndex))
+  const error = readWholeError(investigation)
   // The LimitRange is on the host cluster, so it does not satisfy a policy inside the virtual cluster.
   const isSyncedPod =
     /Error syncing|SyncError|pod-syncer|\w-x-[\w-]+-x-\w/.test(error) || subject.name?.includes('-x-')
@@ -88,11 +88,11 @@ export function buildMissingRightsAnswer(
   investigation: ProblemInvestigation,
   fileFacts: ValuesFileFacts,
 ): CauseAnswer | null {
-  const { input, outputWithClusters, problemDetails, diagnosedCluster, referenceData } = investigation
-  const { symptom, lineIndex } = problemDetails.problem
+  const { input, problemDetails, diagnosedCluster, referenceData } = investigation
+  const { symptom } = problemDetails.problem
   const { cause } = likelyCause
   if (!['account-cannot-create', 'grant-more-than-held'].includes(symptom.id) || !cause.steps) return null
-  const error = joinErrorLines(takeErrorLines(outputWithClusters.evidence.allLines, lineIndex))
+  const error = readWholeError(investigation)
   const steps = adviseOnMissingRights(error, diagnosedCluster.mayDifferFromRequested ? {} : input)
   if (steps.length === 0) return null
   const request = readDeniedRequest(error)

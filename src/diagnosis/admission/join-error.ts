@@ -1,10 +1,15 @@
 import { findTrialName } from '../../core/cluster/topology/trial/names.ts'
-import { classifyKind, findDeniedObject, maxErrorLength } from '../evidence/denials.ts'
+import type { ProblemInvestigation } from '../case.ts'
+import { classifyKind, findDeniedObject, maxErrorLength, takeErrorLines } from '../evidence/denials.ts'
 import { hasKnownAdmissionCause } from './causes.ts'
 import { limitDemands } from './limit-demands.ts'
 import { podDemands } from './policy-demands.ts'
 import { findNamedContainers, isChartContainer, splitViolations } from './violation.ts'
 import { releaseParts } from '../../core/cluster/topology/resources/part-settings.ts'
+
+/** Reads the error of a problem, which may take several lines. */
+export const readWholeError = ({ outputWithClusters, problemDetails }: ProblemInvestigation): string =>
+  joinErrorLines(takeErrorLines(outputWithClusters.evidence.allLines, problemDetails.problem.lineIndex))
 
 /** A terminal breaks a line at any character, and a mail program at a space. The clearer reading wins. */
 export function joinErrorLines(lines: readonly string[]): string {

@@ -4,6 +4,7 @@ import { normalizeObjectKind } from '../../core/text/tables/kinds.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { t } from '../../i18n/index.ts'
 import type { DiagnosisInput } from '../input.ts'
+import { policyEnabledPaths } from '../../core/cluster/topology/resources/resources.ts'
 import type { AvoidingChange } from '../../core/cluster/topology/trial/avoiding-changes.ts'
 
 // Names the rights that the account which installs a release lacks, and the change that makes them needless.
@@ -39,7 +40,7 @@ export function adviseOnMissingRights(error: string, known: KnownValues): readon
 
 /** Matches the words with which Helm, kubectl and the tools around them fail to install an object. */
 const installationPattern =
-  /FAILED|error when (?:creating|retrieving)|(?:failed|unable) to (?:create|apply|continue|install)|apply failed|(?:install|upgrade|sync) failed/i
+  /failed|error when (?:creating|retrieving)|unable to (?:create|apply|continue|install)/i
 
 function adviseOnDeniedRequest(
   { verb, resource, isClusterWide }: DeniedRequest,
@@ -73,7 +74,7 @@ function adviseOnDeniedRequest(
       askFor('resourcequotas', 'limitranges'),
       {
         text: t`Or do without them: set policies.resourceQuota.enabled and policies.limitRange.enabled to false. Only the limits of the host cluster then apply.`,
-        settingPath: ['policies', resource === 'limitranges' ? 'limitRange' : 'resourceQuota', 'enabled'],
+        settingPath: policyEnabledPaths[resource === 'limitranges' ? 'limitRange' : 'resourceQuota'],
       },
     ]
   if (/^role(?:binding)?s$/.test(resource)) return [askFor('roles', 'rolebindings')]

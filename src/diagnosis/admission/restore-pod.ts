@@ -3,8 +3,8 @@ import { type CauseAnswer, buildCauseAnswer } from '../answers.ts'
 import type { ProblemInvestigation } from '../case.ts'
 import type { ValuesFileFacts } from '../causes/file-facts.ts'
 import type { LikelyCause } from '../causes/likely-causes.ts'
-import { classifyKind, denialPattern, findDeniedObject, takeErrorLines } from '../evidence/denials.ts'
-import { joinErrorLines } from './join-error.ts'
+import { classifyKind, denialPattern, findDeniedObject } from '../evidence/denials.ts'
+import { readWholeError } from './join-error.ts'
 
 /** Returns null unless the host rejects the temporary pod of a restore, which is not part of the chart. */
 export function buildRestorePodAnswer(
@@ -12,8 +12,7 @@ export function buildRestorePodAnswer(
   investigation: ProblemInvestigation,
   fileFacts: ValuesFileFacts,
 ): CauseAnswer | null {
-  const { allLines } = investigation.outputWithClusters.evidence
-  const error = joinErrorLines(takeErrorLines(allLines, investigation.problemDetails.problem.lineIndex))
+  const error = readWholeError(investigation)
   const { kind, name = '' } = findDeniedObject(error)
   if (classifyKind(kind) !== 'pod' || !isRestorePod(name, investigation)) return null
   const remedy = chooseRemedy(error, name)

@@ -19,6 +19,7 @@ export interface ValuesFileFacts {
   readonly values: JsonObject | null
   readonly effectiveValues: JsonObject | null
   readonly chartVersion: string | null
+  /** The line of the pasted output that shows the error. */
   readonly errorLine: string
   /**
    * For an error such as `cannot list resource "nodes"`: true if the roles that the chart renders do grant
@@ -52,15 +53,13 @@ export function collectValuesFileFacts(investigation: ProblemInvestigation): Val
   // Without a host cluster, the chart is not used.
   const hasHostCluster = !outputWithClusters.deploymentMode
   const analysis = values && hasHostCluster ? input.valuesAnalysis : undefined
+  const errorLine = outputWithClusters.evidence.messageLines[problemDetails.problem.lineIndex] ?? ''
   return {
     values,
     effectiveValues: analysis ? resolveAutoPolicies(analysis) : null,
     chartVersion: findChartVersion(investigation),
-    errorLine: getErrorLine(investigation),
-    doRolesGrantPermission: doRolesGrantDeniedPermission(
-      analysis?.manifests ?? [],
-      getErrorLine(investigation),
-    ),
+    errorLine,
+    doRolesGrantPermission: doRolesGrantDeniedPermission(analysis?.manifests ?? [], errorLine),
     ruleIdsOfConfirmedCauses: values && analysis ? listViolatedRuleIds(problemDetails, values, analysis) : [],
     findPathInFaultyComponent: (path) => adaptPathToFaultyComponent(path, investigation),
   }
@@ -72,11 +71,6 @@ export function collectValuesFileFacts(investigation: ProblemInvestigation): Val
  */
 function isFileRelatedToError({ diagnosedCluster }: ProblemInvestigation): boolean {
   return !diagnosedCluster.mayDifferFromRequested && !diagnosedCluster.isObjectOutsideVcluster
-}
-
-/** Returns the line of the pasted output that shows the error. */
-function getErrorLine({ outputWithClusters, problemDetails }: ProblemInvestigation): string {
-  return outputWithClusters.evidence.messageLines[problemDetails.problem.lineIndex] ?? ''
 }
 
 function adaptPathToFaultyComponent(

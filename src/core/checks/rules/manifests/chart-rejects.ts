@@ -4,6 +4,7 @@ import { formatPath, getAtPath } from '../../../text/values/tree.ts'
 import { listObjectsRenderedWithoutPlaceholders } from './rendered-objects.ts'
 import type { Rule, RawFinding, RuleContext, TemplateRejection } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
+import { installerTraitsById } from '../../../tool-names.ts'
 import { isBeyondOurEngine, needsLookupResult } from '../../../text/go/helm-error.ts'
 
 // This rule reports that a template of the chart fails with the user's values. Its finding is hidden if a
@@ -68,8 +69,8 @@ function reportTemplateError(context: RuleContext, rejection: TemplateRejection)
 
 function reportFailedLookup({ cluster }: RuleContext, finding: RawFinding): RawFinding {
   const installer = cluster.previous?.installer
-  const runsHelmTemplate = (installer?.tool ?? cluster.tool) === 'argo-cd' || installer?.isRendered === true
-  if (runsHelmTemplate)
+  const installerId = installer?.tool ?? cluster.tool
+  if (installer?.isRendered || (installerId && installerTraitsById[installerId].onlyRenders))
     return {
       ...finding,
       message: t`A template needs the result of lookup, which is always empty with Argo CD and Kustomize.`,
