@@ -48,6 +48,10 @@ test.each([
     advice: /whole cluster: priorityclasses \(get, /,
   },
   {
+    text: `Error from server (Forbidden): ${deny('create', 'namespaces', 'at the cluster scope')}\n${helmError(deny('get', 'configmaps'))}`,
+    advice: /to create the namespace, unless[^]*namespace: configmaps \(get, /,
+  },
+  {
     text: clusterRoleError,
     chart: '0.38',
     advice: /clusterroles\. Set rbac.enableVolumeSnapshotRules.enabled to false/,

@@ -97,12 +97,16 @@ export function buildMissingRightsAnswer(
   if (steps.length === 0) return null
   const request = readDeniedRequest(error)
   const scopeOption = request?.isClusterWide ? '' : ' --namespace=$NS'
+  // One paste can have several denials. If another one has chosen the cause, its check and steps stay.
+  const isOfOtherDenial =
+    request !== null && cause.supportingPatterns?.every((pattern) => !pattern.test(error))
   const check = request && {
     checkCommand: `kubectl auth can-i ${request.verb} ${request.resource}${scopeOption}`,
     outputIfConfirmed: 'The answer is "no".',
   }
+  const changes = isOfOtherDenial ? { steps: [...cause.steps, ...steps] } : { ...check, steps }
   const answer = buildCauseAnswer(
-    { ...likelyCause, cause: { ...cause, ...check, steps } },
+    { ...likelyCause, cause: { ...cause, ...changes } },
     investigation,
     fileFacts,
   )
