@@ -131,6 +131,28 @@ test('a new version waits for the user, keeps the work, and does not affect othe
   other.expectClean()
 })
 
+test('Reload does not wait for a stuck update, which is then offered again', async ({ wizard, page }) => {
+  test.slow()
+  // The request to take over is lost, so the worker waits as it does when Chromium postpones it.
+  await page.addInitScript(() => {
+    const { postMessage } = ServiceWorker.prototype as { postMessage: (...args: unknown[]) => void }
+    ServiceWorker.prototype.postMessage = function (...args: unknown[]) {
+      if (args[0] !== 'take-over') postMessage.apply(this, args)
+    }
+  })
+  await page.goto(site.url)
+  await isWhole(page)
+  build = '2'
+  await page.goto(`${site.url}?again#start`)
+  await isOffered(page)
+  const reloaded = page.waitForEvent('load')
+  await page.getByRole('button', { name: 'Reload', exact: true }).click()
+  await reloaded
+  await expect(wizard.heading).toHaveText('Set up a virtual cluster')
+  await isOffered(page)
+  expect(await shownBuild(page)).toBeNull()
+})
+
 test('the page works without a service worker', async ({ page, wizard }) => {
   await page.addInitScript(() => {
     navigator.serviceWorker.register = () => {

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react'
-import { beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { applyPatch, defaultConfig, encodeLink, getAtPath, toStoredConfig } from '../core/index.ts'
-import { saveWorkThenReload } from './base/loading/load-failure.ts'
+import { reloadIntoUpdate, saveWorkThenReload } from './base/loading/load-failure.ts'
 import { dispatchEdit, undo } from './base/state/dispatch.ts'
 import { readSavedHistoryEntry } from './base/routing/route.ts'
 import { startOver } from './base/state/starting-point.ts'
@@ -179,6 +179,30 @@ test('the page asks before a reload only if the tab cannot be saved', async () =
   expect(reload).toHaveBeenCalledTimes(1)
   fireEvent.click(screen.getByRole('button', { name: 'Reload anyway' }))
   expect(reload).toHaveBeenCalledTimes(2)
+})
+
+test('an update waits 5 seconds for its worker, saves again and reloads once', async () => {
+  await visitPage()
+  const workers = new EventTarget()
+  vi.stubGlobal('navigator', { serviceWorker: workers })
+  let savedAtReload = ''
+  const reload = vi.spyOn(location, 'reload').mockImplementation(() => {
+    savedAtReload = sessionStorage.getItem('vcluster-wizard.work') ?? ''
+  })
+  vi.useFakeTimers()
+  onTestFinished(() => {
+    vi.useRealTimers()
+    reload.mockRestore()
+  })
+  reloadIntoUpdate(async () => ({ postMessage: vi.fn<() => void>() }) as unknown as ServiceWorker)
+  await vi.advanceTimersByTimeAsync(4999)
+  expect(reload).not.toHaveBeenCalled()
+  setSecret()
+  await vi.advanceTimersByTimeAsync(1)
+  expect(savedAtReload).toContain('hunter2')
+  workers.dispatchEvent(new Event('controllerchange'))
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(reload).toHaveBeenCalledTimes(1)
 })
 
 test('lists a draft whose time is damaged', async () => {

@@ -1,12 +1,7 @@
 import { createTrustedScriptUrl } from '../../editor/worker-starter.ts'
 import { t } from '../../i18n/index.ts'
-import {
-  cacheFileBatch,
-  type FillCacheReply,
-  hasCompleteCache,
-  type ServiceWorkerMessage,
-} from '../../sw/messages.ts'
-import { saveWorkThenReload } from '../base/loading/load-failure.ts'
+import { cacheFileBatch, type FillCacheReply, hasCompleteCache } from '../../sw/messages.ts'
+import { reloadIntoUpdate } from '../base/loading/load-failure.ts'
 import { notify } from '../base/state/notices.ts'
 import { createIdleWaiter } from './when-idle.ts'
 
@@ -148,26 +143,20 @@ function watchOtherTabs(
 }
 
 /**
- * Shows a notice that stays until the user reacts. Its button saves the user's work and then switches to the
- * new version. If the work cannot be saved, the user is asked first.
+ * Shows a notice that stays until the user reacts. Its button switches to the new version. If that still
+ * waits after the reload, `watchForUpdates` offers it again.
  */
 function offerReload(registration: ServiceWorkerRegistration, text: string): void {
-  const saveWorkAndUpdate = (): void => saveWorkThenReload(() => activateAndReload(registration))
+  const switchToUpdate = (): void =>
+    reloadIntoUpdate(async () => {
+      isSwitchingWorker = true
+      // No worker waits if another tab has already activated it.
+      return registration.waiting
+    })
   notify({
     tone: 'info',
     text,
-    action: { title: t`Reload`, onClick: saveWorkAndUpdate },
+    action: { title: t`Reload`, onClick: switchToUpdate },
     shouldStayUntilDismissed: true,
   })
-}
-
-/** Reloads once the new worker is active, or immediately if another tab has already activated it. */
-function activateAndReload({ waiting: waitingWorker }: ServiceWorkerRegistration): void {
-  if (!waitingWorker) {
-    location.reload()
-    return
-  }
-  navigator.serviceWorker.addEventListener('controllerchange', () => location.reload(), { once: true })
-  isSwitchingWorker = true
-  waitingWorker.postMessage('take-over' satisfies ServiceWorkerMessage, [])
 }

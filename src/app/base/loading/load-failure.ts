@@ -11,33 +11,42 @@ const reloadPage = (): void => location.reload()
  * Saves the state of the tab and reloads the page. If saving fails, the user is asked first.
  * @param reload replaces the plain reload, for example to activate a new version before it
  */
-export function saveWorkThenReload(reload = reloadPage): void {
-  const isWorkSaved = trySaveTabState()
-  if (isWorkSaved) {
-    reload()
+export function saveWorkThenReload(reload: (wasSaved: boolean) => void = reloadPage): void {
+  if (trySaveTabState()) {
+    reload(true)
     return
   }
-  notify({ tone: 'error', text: describeUnsavedTab(), action: { title: t`Reload anyway`, onClick: reload } })
+  const action = { title: t`Reload anyway`, onClick: () => reload(false) }
+  notify({ tone: 'error', text: describeUnsavedTab(), action })
 }
 
+/** Chromium postpones the switch to a new worker for as long as the old one gets requests. */
 const maxUpdateWaitMs = 5000
 
-/** Saves the work, and reloads into the newest version. A plain reload may get this one from the cache. */
-export function reloadAfterLoadFailure(): void {
-  saveWorkThenReload(() => {
+/** Saves the work, waits briefly for the worker that `findWorker` returns to take over, and reloads once. */
+export function reloadIntoUpdate(findWorker: () => Promise<ServiceWorker | null | undefined>): void {
+  saveWorkThenReload((wasSaved) => {
     const timeout = new Promise((resolve) => setTimeout(resolve, maxUpdateWaitMs))
+    // The user may go on working during the wait. One who has chosen "Reload anyway" is not asked again.
+    const finish = (): void => (wasSaved ? saveWorkThenReload() : reloadPage())
     // Without a worker or a network, the plain reload is all that can be done.
-    Promise.race([activateNewestWorker(), timeout]).then(reloadPage, reloadPage)
+    Promise.race([findWorker().then(activateWorker), timeout]).then(finish, finish)
   })
 }
 
-async function activateNewestWorker(): Promise<void> {
-  const registration = await navigator.serviceWorker.getRegistration()
-  await registration?.update()
-  const worker = registration?.installing ?? registration?.waiting
+async function activateWorker(worker: ServiceWorker | null | undefined): Promise<void> {
   if (!worker) return
   worker.postMessage('take-over' satisfies ServiceWorkerMessage, [])
   await new Promise((resolve) => navigator.serviceWorker.addEventListener('controllerchange', resolve))
+}
+
+/** Reloads into the newest version. A plain reload may get this one from the cache. */
+export function reloadAfterLoadFailure(): void {
+  reloadIntoUpdate(async () => {
+    const registration = await navigator.serviceWorker.getRegistration()
+    await registration?.update()
+    return registration?.installing ?? registration?.waiting
+  })
 }
 
 /**
