@@ -24,6 +24,8 @@ jobs:
       matrix:
         # The one in .nvmrc, and the oldest one that package.json promises.
         node: ['', '20.19.0']
+    env:
+      OPTIONS: ${{ matrix.node != '' && '--no-browsers' || '' }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -33,12 +35,12 @@ jobs:
           node-version: ${{ matrix.node }}
           node-version-file: ${{ matrix.node == '' && '.nvmrc' || '' }}
       - run: npm ci
-      - run: npm test
+      - run: npm test -- ${OPTIONS:+"$OPTIONS"}
       - run: bash scripts/test/tools/install-other-browsers.sh
       - run: PROMTOOL=$(bash scripts/test/tools/get-promtool.sh) npm run test:alerts
       - run: |
           helm=$(bash scripts/workflows/get-helm.sh)
-          HELM=$helm npm run test:ci
+          HELM=$helm npm run test:ci -- ${OPTIONS:+"$OPTIONS"}
   # main is audited by weekly.yml.
   audit:
     if: github.event_name == 'pull_request'

@@ -17,7 +17,7 @@ import { tallyUnitReport } from './unit-report.ts'
 
 const flag = { type: 'boolean' } as const
 const { values: options } = parseArgs({
-  options: { quick: flag, rest: flag, ci: flag, exhaustive: flag, nightly: flag },
+  options: { quick: flag, rest: flag, ci: flag, exhaustive: flag, nightly: flag, 'no-browsers': flag },
 })
 // `test:exhaustive -- --ci` is the same as `test:ci`.
 const isExhaustive = !options.ci && (options.exhaustive ?? options.nightly ?? false)
@@ -142,17 +142,25 @@ function ofChange(changed: readonly string[]): readonly Step[] {
   ]
 }
 
+/** Browsers run the built site, so a second version of Node need not repeat their tests. */
+function ifBrowsersWanted(steps: readonly Step[]): readonly Step[] {
+  if (!options['no-browsers']) return steps
+  notes.push('Not run: the browser tests (--no-browsers).')
+  return []
+}
+
 function stepsToRun(): readonly Step[] {
   if (options.quick && existsSync('.git')) return ofChange(changedFiles())
   if (options.rest) return [vitest(listTests(sources, 'rest')), ...allStyle]
   if (options.ci) {
     const tests = vitest(listTests(sources, 'rest', 'slow'))
-    return [tests, ...allStyle, ...site, ...ofRelease, ...inAllBrowsers('--grep-invert=@journey')]
+    const inBrowsers = ifBrowsersWanted(inAllBrowsers('--grep-invert=@journey'))
+    return [tests, ...allStyle, ...site, ...ofRelease, ...inBrowsers]
   }
   const checks = [...site, size, ...types]
   if (isExhaustive)
     return [vitest([]), ...checks, ...allStyle, ...ofRelease, ...onlyExhaustive, ...inAllBrowsers()]
-  return [vitest(listTests(sources, 'main')), ...checks, playwright('--grep=@journey')]
+  return [vitest(listTests(sources, 'main')), ...checks, ...ifBrowsersWanted([playwright('--grep=@journey')])]
 }
 
 rmSync('.tmp', { recursive: true, force: true })
