@@ -14,6 +14,7 @@ import {
   type Config,
 } from '../../core/index.ts'
 import { withoutBudgetManifest } from '../steps/high-availability/budgets.ts'
+import { learn } from './hosts.fixture.ts'
 import { buildEditorChangePatch } from './perform.ts'
 import { acted, clicked, controlsOf, faultsOf, filled, firstVisit, viewOf } from './wander.fixture.ts'
 
@@ -33,9 +34,18 @@ const recorded = (name: string): unknown[] =>
     .map((line): unknown => JSON.parse(line))
 
 /** With what each release read from its links. */
-const saved = ['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.2', '1.6.0', '1.7.0', '1.8.0', '1.9.0'].flatMap(
-  (version) => recorded(`saved-${version}`) as Line[],
-)
+const saved = [
+  '1.1.0',
+  '1.2.0',
+  '1.3.0',
+  '1.4.0',
+  '1.5.2',
+  '1.6.0',
+  '1.7.0',
+  '1.8.0',
+  '1.9.0',
+  '1.10.0',
+].flatMap((version) => recorded(`saved-${version}`) as Line[])
 
 const draftOf = (id: string) => readConfig(saved.find((line) => line.id === id)?.draft) as Config
 const findingsOf = (config: Config, id: string) => viewOf(config).findings.filter(({ rule }) => rule === id)
@@ -90,6 +100,8 @@ test.each([
   ['small of 1.8.0', 'Region', 'region', 'eu'],
   ['production of 1.9.0', 'Region', 'region', 'eu'],
   ['small of 1.9.0', 'Region', 'region', 'eu'],
+  ['production of 1.10.0', 'Region', 'region', 'eu'],
+  ['small of 1.10.0', 'Region', 'region', 'eu'],
 ])('%s takes an edit of %s, and has nothing left to fill in', (id, title, key, text) => {
   const edited = filled(draftOf(id), title, text)
   expect(readBackupJobSettings(edited.overrides)).toEqual({
@@ -108,7 +120,7 @@ test.each([
   expect(withoutBudgetManifest(overrides, 'coredns')).toEqual(draftOf(before).overrides)
 })
 
-test.each(['1.8.0', '1.9.0'])('a draft of %s keeps all its confirmations', (version) => {
+test.each(['1.8.0', '1.9.0', '1.10.0'])('a draft of %s keeps all its confirmations', (version) => {
   const draft = draftOf(`confirmed of ${version}`)
   expect(viewOf(draft).manualHostChecks.map(({ id }) => id)).toEqual(
     expect.arrayContaining([...draft.confirmedChecks]),
@@ -116,7 +128,7 @@ test.each(['1.8.0', '1.9.0'])('a draft of %s keeps all its confirmations', (vers
   expect(findingsOf(draft, 'export-secret-access')).toEqual([])
 })
 
-test.each(['1.6.0', '1.9.0'])(
+test.each(['1.6.0', '1.9.0', '1.10.0'])(
   'a draft of %s that left etcd for SQLite returns to its values, with the backup job',
   (version) => {
     const { overrides } = clicked(draftOf(`switched-store of ${version}`), 'store: deployed-etcd')
@@ -127,6 +139,21 @@ test.each(['1.6.0', '1.9.0'])(
 test('drafts of 1.9.0 keep their size, and the typed memory that a size has set aside', () => {
   expect(controlsOf(draftOf('sized of 1.9.0')).find(({ name }) => name === 'pods')?.chosen).toBe('2500')
   expect(viewOf(clicked(draftOf('custom-size of 1.9.0'), 'pods: own')).valuesYaml).toContain('memory: 1234Mi')
+})
+
+test('drafts of 1.10.0 keep a decided class, and the class of forgotten facts', () => {
+  const decided = learn(draftOf('decided of 1.10.0'), 'three zones')
+  const forgotten = acted(draftOf('forgotten of 1.10.0'), { type: 'name', name: 'larch' })
+  expect(viewOf(decided).valuesYaml).toContain('storageClass: gp3')
+  expect(viewOf(forgotten).valuesYaml).toContain('storageClass: ebs-sc')
+})
+
+test.each(['rootless', 'policies', 'openshift'])('the draft %s of 1.10.0 still runs without root', (id) => {
+  expect(controlsOf(draftOf(`${id} of 1.10.0`)).find(({ name }) => name === 'non-root')?.chosen).toBe('on')
+})
+
+test('the quota in a draft of 1.10.0 applies, although the nodes were forbidden', () => {
+  expect(faultsOf(draftOf('one-namespace of 1.10.0'))).toContain('namespace-quota-exceeded')
 })
 
 test('the quotas and LimitRanges in drafts of 1.9.0 apply, unless they have no namespace', () => {
