@@ -58,3 +58,16 @@ const releasedAnchors = {
 test.each(Object.entries(releasedAnchors))('%s keeps the anchors of earlier releases', (file, anchors) => {
   expect(anchors.split(/\s+/).filter((anchor) => !anchorsIn(file).includes(anchor))).toEqual([])
 })
+
+/** Released commands and workflows print these, and `docs/rules.md#ID` for each rule. */
+const printedAddresses = [
+  'docs/backups.md#the-namespace-is-gone',
+  'docs/editors.md',
+  'docs/recipes.md#add-a-version-of-the-chart',
+  'docs/team-rules.md',
+]
+
+test.each(printedAddresses)('the printed address %s exists', (address) => {
+  const [file = '', anchor = ''] = address.split('#')
+  expect(['', ...anchorsIn(file)]).toContain(anchor)
+})
