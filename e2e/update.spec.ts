@@ -24,10 +24,15 @@ const getFolder = (): string => test.info().outputPath('site')
 test.beforeEach(async () => void (site = await serveFolder(getFolder(), '/vcluster-wizard/')))
 test.afterEach(() => site.stop())
 
+type StopWorker = () => Promise<unknown>
+
 const getReplicas = (page: Page) => page.getByRole('spinbutton', { name: 'Control-plane replicas' })
 
-/** Edits a value in an old build, which is the same site with other addresses for its assets. */
-async function visitOldBuildBriefly(page: Page, worker: string): Promise<void> {
+/**
+ * Edits a value in an old build, which is the same site with other addresses for its assets. Returns a
+ * function that stops its worker.
+ */
+async function visitOldBuildBriefly(page: Page, worker: string): Promise<StopWorker> {
   const folder = getFolder()
   cpSync(dist, folder, { recursive: true, filter: (path) => path !== join(dist, 'assets') })
   cpSync(join(dist, 'assets'), join(folder, 'assets/old'), { recursive: true })
@@ -46,6 +51,14 @@ async function visitOldBuildBriefly(page: Page, worker: string): Promise<void> {
   await page.goto(`${site.url}#high-availability`)
   await getReplicas(page).fill('5')
   await page.waitForFunction(() => navigator.serviceWorker.controller)
+  const devtools = await page.context().newCDPSession(page)
+  const versionId = await new Promise<string>((resolve) => {
+    devtools.on('ServiceWorker.workerVersionUpdated', ({ versions: [first] }) => {
+      if (first) resolve(first.versionId)
+    })
+    void devtools.send('ServiceWorker.enable')
+  })
+  return () => devtools.send('ServiceWorker.stopWorker', { versionId })
 }
 
 function deployNewBuild(): void {
@@ -68,31 +81,43 @@ async function expectNewBuildWithWork(wizard: Wizard): Promise<void> {
   await expect(getReplicas(page)).toHaveValue('7')
 }
 
-/** The new worker deletes the old cache when it takes over. */
-const waitForNewWorker = (page: Page): Promise<void> =>
-  expect.poll(() => page.evaluate(async () => (await caches.keys()).join())).not.toContain(':old')
+/**
+ * The new worker deletes the old cache when it takes over. If the old one gets a request at that moment,
+ * Chromium postpones the switch until it stops. That activates no worker that has not asked to take over. A
+ * navigation would end the wait too, but often hangs while a debugger is attached.
+ */
+async function waitForNewWorker(page: Page, stopOldWorker: StopWorker): Promise<void> {
+  const isWaiting = () =>
+    page.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration())?.waiting))
+  await expect
+    .poll(async () => {
+      if (await isWaiting()) await stopOldWorker()
+      return page.evaluate(async () => (await caches.keys()).join())
+    })
+    .not.toContain(':old')
+}
 
 test('a new worker replaces that of 1.8.0 at once, so that a reload gets the new build', async ({
   wizard,
   page,
 }) => {
-  await visitOldBuildBriefly(page, buildWorkerOf18())
+  const stopOldWorker = await visitOldBuildBriefly(page, buildWorkerOf18())
   await page.evaluate(() => void (location.href = 'about:blank'))
   await page.waitForURL('about:blank')
   deployNewBuild()
   await page.goBack()
   await expect(page.locator('html[data-old]')).toBeAttached()
-  await waitForNewWorker(page)
+  await waitForNewWorker(page, stopOldWorker)
   await page.reload()
   await expectNewBuildWithWork(wizard)
 })
 
 test('a returning visitor gets the new build at once, and no offer to reload', async ({ wizard, page }) => {
-  await visitOldBuildBriefly(page, buildOwnWorker())
+  const stopOldWorker = await visitOldBuildBriefly(page, buildOwnWorker())
   deployNewBuild()
   await page.reload()
   await expectNewBuildWithWork(wizard)
-  await waitForNewWorker(page)
+  await waitForNewWorker(page, stopOldWorker)
   // The page fills the cache only after it has looked for a replaced worker.
   await expect
     .poll(() =>
