@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { changingCommand, type RecordedCase, recordedCases } from '../../diagnosis/recorded-cases.setup.ts'
 import { tryRun } from '../try-run.fixture.ts'
-import { sampleOf } from '../../testing/test-depth.setup.ts'
 
 /** Lines of a healthy control plane. */
 const noise = (count: number): string =>
@@ -29,7 +28,7 @@ function faultsOf({ expect: wanted }: RecordedCase, code: number, out: string): 
   ]
 }
 
-test.each(sampleOf(recordedCases, 10, 1).map((testCase) => [testCase.id, testCase] as const))(
+test.each(recordedCases.map((testCase) => [testCase.id, testCase] as const))(
   'recorded case %s',
   async (_, testCase) => {
     const around = noise((testCase.noise ?? 0) / 2)

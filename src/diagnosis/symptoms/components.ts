@@ -280,6 +280,8 @@ export const componentSymptoms: readonly Symptom[] = [
       {
         title: 'A flag of the API server is wrong',
         supportingPatterns: [/exit status 1/],
+        // The API server also exits with 1 after a timeout.
+        excludingPatterns: [/(?:command failed|error creating storage factory).{0,300}context deadline/],
         requiredConditions: [settingIsSet('controlPlane.distro.k8s.apiServer.extraArgs')],
         checkCommand: buildSyncerLogCommand({ isPrevious: true }),
         outputIfConfirmed: 'The log contains "unknown flag" or "invalid argument".',
