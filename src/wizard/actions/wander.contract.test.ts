@@ -4,6 +4,7 @@ import { buildLinkContent } from '../../core/exchange/share/index.ts'
 import {
   defaultConfig,
   diffValues,
+  isMinorAtLeast,
   isSameJson,
   getAtPath,
   isPathPrefix,
@@ -228,6 +229,10 @@ test('independent choices give the same values in either order', () =>
 /** These findings ask for what only the user knows: networks, and the namespace of a controller. */
 const asking = ['lb-public', 'isolation-blocks-ingress']
 
+/** Before 0.25, the chart has no setting for an exception, so the user must write a NetworkPolicy. */
+const listUnfixable = ({ chart }: Config): readonly string[] =>
+  isMinorAtLeast(chart, '0.25') ? [] : ['isolation-blocks-host-service', 'isolation-blocks-metrics']
+
 function hasFix(config: Config, rule: string): boolean {
   if (fixesOf(config).some(({ finding }) => finding.rule === rule)) return true
   if (rule !== 'ha-single-production' || controlNamed(config, 'volume')?.chosen !== 'existing') return false
@@ -242,8 +247,8 @@ function hasFix(config: Config, rule: string): boolean {
 function fitsOrHasFix(config: Config, [step]: readonly [Move, Move]): Trial {
   const [control, answer] = clickOf(config, step) ?? []
   if (!control || answer === undefined || !isValid(config)) return null
-  const known = new Set([...faultsOf(config), ...asking])
   const next = control.click(config, answer)
+  const known = new Set([...faultsOf(config), ...asking, ...listUnfixable(next)])
   // The page shows one warning for each cause.
   const shown = new Set(mergeWarningsByCause(viewOf(next).findings).map(({ rule }) => rule))
   const unfixable = faultsOf(next).filter(
