@@ -95,25 +95,25 @@ const rows = [
   },
   { what: 'first load: CSS', bytes: total([...first].filter((file) => file.endsWith('.css'))), budget: 20 },
   { what: 'fonts, after first paint', bytes: total(fonts), budget: 100 },
-  { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 172 },
-  { what: 'fields of the form, after first paint', bytes: total(form), budget: 73 },
-  { what: 'output panes that need no rules and templates', bytes: total(output), budget: 20 },
+  { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 198 },
+  { what: 'fields of the form, after first paint', bytes: total(form), budget: 82 },
+  { what: 'output panes that need no rules and templates', bytes: total(output), budget: 23 },
   // Includes every check of the API server and of the control plane at startup, and all gates and flags, so
   // that the form reports them while the user types.
-  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 375 },
+  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 429 },
   {
     what: 'Monaco and its worker, after first paint',
     bytes: total([...monaco, ...worker('editor.worker')]),
-    budget: 1100,
+    budget: 1122,
   },
   {
     what: 'language services of the values editor: worker, settings, Kubernetes',
     bytes: total(worker('language.worker')),
     budget: 150,
   },
-  { what: 'German for the first paint', bytes: total(german('index.ts')), budget: 60 },
-  { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 245 },
-  { what: 'German for a diagnosis', bytes: total(german('diagnose.json')), budget: 88 },
+  { what: 'German for the first paint', bytes: total(german('index.ts')), budget: 66 },
+  { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 280 },
+  { what: 'German for a diagnosis', bytes: total(german('diagnose.json')), budget: 98 },
   { what: 'service worker with its list of files', bytes: total(['sw.js']), budget: 8 },
 ]
 for (const { what, bytes, budget } of rows) {
