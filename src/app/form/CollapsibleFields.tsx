@@ -1,9 +1,14 @@
-import { useEffect, useMemo } from 'react'
+import { useEffect, useLayoutEffect, useMemo } from 'react'
 import { type Path, findRelatedProFeature } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { joinClassNames } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
-import { getEntryElementId, listTableCells, buildFieldSetId } from '../../wizard/steps/field-index.ts'
+import {
+  getEntryElementId,
+  listFieldSets,
+  listTableCells,
+  buildFieldSetId,
+} from '../../wizard/steps/field-index.ts'
 import type { FieldGroup, CollapsibleSection, StepEntry, FormState } from '../../wizard/form/step.ts'
 import { differsFromStartingPoint } from '../../wizard/steps/start/starting-point-diff.ts'
 import { setFormSectionOpen, useOpenTabAndSections } from '../base/routing/open-field.ts'
@@ -14,6 +19,7 @@ import { FieldFindings, useFieldFindings } from './fields/FieldFindings.tsx'
 import { HideLicenceTagsContext, LicenceTag } from './fields/LicenceTag.tsx'
 import { formMessages } from './messages.ts'
 import { FormFieldTable } from './FormFieldTable.tsx'
+import { buildFormRowKey, FormRowFields } from './FormRowFields.tsx'
 import styles from './questions/Questions.module.css'
 import { isFieldSetShown, isEntryChanged } from './shown.ts'
 import { isEntryShown } from '../base/state/visible-entries.ts'
@@ -30,6 +36,8 @@ interface CollapsibleFieldsProps {
   /** Whether the section starts open if the user has changed a value in it. */
   readonly shouldOpenIfChanged?: boolean
   readonly tableClassName?: string | undefined
+  /** Renders the entries of the section in another way, such as in rows. */
+  readonly children?: React.ReactNode
 }
 
 /** The sections that have been rendered since the page was loaded. */
@@ -67,9 +75,34 @@ export function CollapsibleFields(props: CollapsibleFieldsProps): React.JSX.Elem
             <FormFieldTable caption={section.title} table={section.table} />
           </div>
         )}
-        <Entries entries={section.entries} />
+        {props.children ?? <Entries entries={section.entries} />}
       </HideLicenceTagsContext>
     </Fold>
+  )
+}
+
+/** The rows of a group in one fold. It opens on each visit if the file sets one of them. */
+export function FoldedRows({
+  group,
+  title,
+}: {
+  readonly group: FieldGroup
+  readonly title: string
+}): React.JSX.Element {
+  const section = useMemo((): CollapsibleSection => {
+    const entries = [...listFieldSets(group)].flatMap((fieldSet) => fieldSet.entries)
+    return { title, entries, ...(group.note && { summarise: group.note }) }
+  }, [group, title])
+  const hasChanges = useWizard((state) => countChangedEntries(section.entries, state) > 0)
+  useLayoutEffect(() => {
+    if (hasChanges) setFormSectionOpen(buildFieldSetId(group, title), true)
+  }, [hasChanges, group, title])
+  return (
+    <CollapsibleFields group={group} section={section}>
+      {group.rows?.map((row) => (
+        <FormRowFields key={buildFormRowKey(row)} row={row} />
+      ))}
+    </CollapsibleFields>
   )
 }
 

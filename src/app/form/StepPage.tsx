@@ -24,7 +24,7 @@ import { NodesRow } from './questions/NodesRow.tsx'
 import { useNewFindingsAnnouncement } from './use-findings-announcement.ts'
 import { FormFieldTable } from './FormFieldTable.tsx'
 import { ComponentTabs } from './ComponentTabs.tsx'
-import { CollapsibleFields } from './CollapsibleFields.tsx'
+import { CollapsibleFields, FoldedRows } from './CollapsibleFields.tsx'
 import { buildFormRowKey, FormRowFields } from './FormRowFields.tsx'
 import { hasShownRows, isGroupShown } from './shown.ts'
 import styles from './StepPage.module.css'
@@ -117,7 +117,19 @@ const StepGroup = memo(function StepGroup({
   const isShown = useWizard((state) => isGroupShown(group, state))
   const hasRowsToShow = useWizard((state) => hasShownRows(group, state))
   const headingNote = useWizard(({ config, view }) => group.note?.(config, view))
+  const foldTitle = useWizard(({ config, view }) =>
+    group.fold?.when(config, view) ? group.fold.title : null,
+  )
   if (!isShown) return null
+  if (foldTitle !== null) {
+    return (
+      <Group title={translate(group.title)} hideTitle>
+        <Panel className={styles['panel']}>
+          <FoldedRows group={group} title={foldTitle} />
+        </Panel>
+      </Group>
+    )
+  }
   const customGroup = renderCustomContent(group, 'replacesGroup')
   if (customGroup) return customGroup
   return (

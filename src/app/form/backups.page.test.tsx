@@ -79,7 +79,7 @@ test.each<[Partial<Config>, RegExp]>([
 
 test('the missing bucket of etcd backups is counted on Persistence', async () => {
   const { user } = await open({ overrides: { controlPlane: deployedEtcd } })
-  screen.getByText(/^Take one with etcdctl, .* patch PersistentVolumes\.$/)
+  expect(screen.getByText(/^Take one with etcdctl/).textContent).not.toContain('PersistentVolumes')
   await user.click(answer('S3', 'Scheduled backups'))
   expect(getWizardState().view.valuesToFill.map(({ path }) => findFirstFormLocation(path)?.stepId)).toEqual([
     'persistence',

@@ -14,6 +14,8 @@ const listFaults = () => getWizardState().view.findings.filter(({ severity }) =>
 
 test('the fix for an existing claim puts the data on that claim', async () => {
   const { user, values } = await openPersistence()
+  expect(form().queryByRole('radio', { name: 'Existing claim' })).toBeNull()
+  await user.click(form().getByRole('button', { name: /^Control-plane volume/ }))
   await user.click(form().getByRole('radio', { name: 'Existing claim' }))
   await user.type(await form().findByLabelText('Claim name'), 'my-data')
   await user.click(await form().findByRole('button', { name: /^Use SQLite on this volume/ }))
@@ -22,6 +24,17 @@ test('the fix for an existing claim puts the data on that claim', async () => {
   expect(values()).toContain('claimName: my-data')
   expect(formatTotalFootprint(getWizardState().view, 1)).toContain('existing volume')
   expect(listFaults().filter(({ rule }) => rule.startsWith('datavolume'))).toEqual([])
+})
+
+test('the fold of an unneeded volume starts open if the file sets one', async () => {
+  const { user, step } = await openPersistence()
+  const findFold = () => form().findByRole('button', { name: /^Control-plane volume/ })
+  if ((await findFold()).getAttribute('aria-expanded') === 'true') await user.click(await findFold())
+  await step(/^Distro/)
+  const path = ['controlPlane', 'statefulSet', 'persistence', 'volumeClaim', 'enabled']
+  act(() => dispatchEdit({ edits: [{ op: 'set', path, value: true }] }))
+  await step(/^Persistence/)
+  expect(await screen.findByRole('radio', { name: 'New' })).toHaveProperty('checked', true)
 })
 
 test('a storage class that is typed key by key is one change', async () => {

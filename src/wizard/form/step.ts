@@ -370,6 +370,8 @@ export interface FieldGroup {
   readonly collapsibleSections?: readonly CollapsibleSection[]
   /** Returns a few words to show after the title: `3 volumes`. */
   readonly note?: (config: Config, view: FormView) => string
+  /** While the condition holds, the rows are in a fold with this title, and the note is its summary. */
+  readonly fold?: { readonly title: string; readonly when: ConfigCondition }
   /** Hides the title visually. Screen readers still read it. */
   readonly isTitleHidden?: true
 }

@@ -82,7 +82,8 @@ export const buildFieldSetId = (group: FieldGroup, ...idParts: readonly string[]
 export function* listFieldSets(group: FieldGroup): Generator<FieldSet> {
   for (const { title, entries, followUpEntries = [], when } of group.rows ?? []) {
     yield {
-      id: buildFieldSetId(group, title),
+      // A link shows a row by opening the fold around it.
+      id: buildFieldSetId(group, group.fold?.title ?? title),
       title,
       entries: [...entries, ...followUpEntries],
       conditions: [group.when, when],

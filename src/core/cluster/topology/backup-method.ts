@@ -39,7 +39,9 @@ export function describeRestoreNeeds(
     sentences.push(
       t`Once workloads have volumes, a restore needs the right to read and patch PersistentVolumes.`,
     )
-  if (usesVclusterRestore)
-    sentences.push(t`Under a CPU or memory quota, the restore pod needs the defaults of a LimitRange.`)
+  if (usesVclusterRestore) sentences.push(describeRestorePodNeeds())
   return sentences.join(' ')
 }
+
+export const describeRestorePodNeeds = (): string =>
+  t`Under a CPU or memory quota, the restore pod needs the defaults of a LimitRange.`

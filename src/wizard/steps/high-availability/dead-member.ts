@@ -50,7 +50,7 @@ export const deadMemberSwitch = defineSwitch(
     paths: [sysctlListPath],
     dependsOnPaths: ['controlPlane.backingStore', 'controlPlane.distro'],
     title: 'Recover faster from a dead etcd member',
-    help: 'The controllers then fail over in 1 minute, not 15 seconds.',
+    help: 'Fewer control-plane pods restart when a node dies.',
     hostRequirementText:
       'The host cluster needs Kubernetes 1.29, and its policies must allow three keepalive sysctls.',
     when: (config, view) => canLoseMember(config, view) || hasAllItems(view.effectiveValues),

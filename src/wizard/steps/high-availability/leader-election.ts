@@ -10,7 +10,6 @@ import type {
   CollapsibleSection,
 } from '../../form/step.ts'
 import { formatRoundedDuration } from '../../form/format-values.ts'
-import { deadMemberSwitch } from './dead-member.ts'
 
 // The section "Leader election" of the High availability step. It sets how fast another control-plane replica
 // takes over after the leader fails.
@@ -100,7 +99,6 @@ export const leaderElectionSection: CollapsibleSection = {
   },
   entries: [
     failoverQuestion,
-    deadMemberSwitch,
     defineSecondsField('leaseDuration', 'Lease duration', 'How long the lease is valid without renewal.'),
     defineSecondsField(
       'renewDeadline',

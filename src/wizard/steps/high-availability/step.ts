@@ -14,6 +14,7 @@ import { toNonEmptyTextOr } from '../../form/format-values.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { alertsSection } from './alerts.ts'
 import { disruptionBudgetsSwitch, hasDisruptionBudgets } from './budgets.ts'
+import { deadMemberSwitch } from './dead-member.ts'
 import { leaderElectionSection } from './leader-election.ts'
 import { describeOwnZoneRules, zoneSwitch } from './zones.ts'
 import { toRow, syncsWorkloadsToHost } from '../../form/field.ts'
@@ -73,6 +74,10 @@ const replicaRows: readonly FormRow[] = [
     help: 'One is enough to resolve names.',
     when: hasDnsPods,
   }),
+  {
+    ...toRow(deadMemberSwitch),
+    note: () => t`In return, the controllers fail over in 1 minute, not 15 seconds.`,
+  },
 ]
 
 const defineQuantityField = (path: string, title: string, help: string): FieldEntry => ({

@@ -3,7 +3,7 @@ import {
   isMinorAtLeast,
   type JsonObject,
   chooseBackupMethod,
-  describeRestoreNeeds,
+  describeRestorePodNeeds,
   resolveDeploymentMode,
   findChartSetting,
   type Json,
@@ -116,8 +116,7 @@ export function getManualBackupAdvice(config: Config, view: FormView): string {
 
 export function getRestoreAdvice(config: Config, view: FormView): string {
   if (resolveDeploymentMode(config)) return ''
-  const usesVclusterRestore = getBackupMethod(config, view) === 'snapshot'
-  return describeRestoreNeeds(view.effectiveValues, { usesVclusterRestore })
+  return getBackupMethod(config, view) === 'snapshot' ? describeRestorePodNeeds() : ''
 }
 
 function getBackupMethod({ chart }: Config, { effectiveValues, topology }: FormView): BackupMethod {

@@ -1,4 +1,11 @@
-import { isObject, type JsonObject, asList, type Edit, judgeStoreDisk } from '../../../core/index.ts'
+import {
+  isObject,
+  type JsonObject,
+  asList,
+  type Edit,
+  isStoreInsideControlPlane,
+  judgeStoreDisk,
+} from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, hasEtcdPods, sinceVersion, getDottedValue } from '../../form/conditions.ts'
 import {
@@ -238,6 +245,10 @@ export const persistenceStep: Step = {
     {
       title: 'Control plane',
       note: createVolumeCountNote('controlPlane', usesDataClaimTemplate),
+      fold: {
+        title: 'Control-plane volume',
+        when: (_, { topology }) => !isStoreInsideControlPlane(topology.store),
+      },
       rows: [volumeRow, defineClaimRow(controlPlanePersistencePath, usesDataClaimTemplate)],
     },
     backupsGroup,
