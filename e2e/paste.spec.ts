@@ -104,6 +104,15 @@ test('a fragment without indentation gets a choice of places, and one Undo takes
   await expect(page.locator('[data-finding="value-refused"]')).toBeVisible()
 })
 
+test('a repaired paste leaves a cursor, so the next key keeps the file', async ({ wizard, page }) => {
+  await wizard.open('findings')
+  await expect(page.getByTestId('code-pane')).toBeVisible()
+  await paste(page, 'controlPlane:\ncoredns:\ndeployment:\nreplicas: 4', 'ControlOrMeta+a')
+  await expect(page.getByTestId('paste-notice')).toBeVisible()
+  await page.keyboard.press('Enter')
+  expect(parse(await wizard.values())).toEqual({ controlPlane: { coredns: { deployment: { replicas: 4 } } } })
+})
+
 test('the plain editor of a phone merges too', async ({ wizard, page }) => {
   await page.setViewportSize({ width: 390, height: 800 })
   await page.goto('./#output')

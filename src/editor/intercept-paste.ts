@@ -17,7 +17,11 @@ export function interceptPaste(editor: Editor, handlePaste: PasteHandler): { rea
     const shift = isWholeLine && selection.isEmpty() ? selection.startColumn - 1 : 0
     const start = model.getOffsetAt(selection.getStartPosition()) - shift
     const end = model.getOffsetAt(selection.getEndPosition()) - shift
-    if (handlePaste({ text: model.getValue(), start, end, snippet })) return true
+    if (handlePaste({ text: model.getValue(), start, end, snippet })) {
+      // The selection would stay around the new text, and the next key would replace it.
+      editor.setPosition(selection.getEndPosition())
+      return true
+    }
     if (!clipboardText.includes('\r\r\n')) return false
     // Monaco would insert a blank line for each extra CR.
     trigger('keyboard', 'paste', { text: snippet })

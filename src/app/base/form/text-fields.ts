@@ -98,7 +98,7 @@ export const textFields = {
   'release-name': {
     title: () => t`Name`,
     step: 'start',
-    schema: createParserSchema(parseDns1035Label),
+    schema: createParserSchema((text) => parseDns1035Label(text.trim())),
     read: ({ config }) => config.release.name,
     write: (name) => ({ type: 'name', name }),
   },
@@ -106,7 +106,7 @@ export const textFields = {
     title: () => t`Namespace`,
     step: 'start',
     isShown: hasHostCluster,
-    schema: createParserSchema(parseDnsLabel),
+    schema: createParserSchema((text) => parseDnsLabel(text.trim())),
     read: ({ config }) => config.release.namespace,
     write: (namespace) => ({ type: 'edit', patch: { release: { namespace } } }),
   },

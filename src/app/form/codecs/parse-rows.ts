@@ -53,6 +53,15 @@ export function isMapShape(shape: RowShape): boolean {
 
 const mapValueColumnIndex = 1
 
+/** Whether the value of a key, or else an item of the list, is edited as text and written as a string. */
+export function hasTextColumn(shape: RowShape | undefined, key: string): boolean {
+  if (!shape || shape.sectionConverter) return false
+  const column = isMapShape(shape)
+    ? shape.columns[mapValueColumnIndex]
+    : shape.columns.find(({ property = '' }) => property === key)
+  return column !== undefined && !column.isNumeric && !column.options
+}
+
 /**
  * Returns the overrides for a map. The rows also show the entries of the chart default. If the user has
  * removed the row of such an entry, the entry is overridden with null, so that Helm deletes it.

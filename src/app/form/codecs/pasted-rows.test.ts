@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest'
-import { type Json, loadCatalog } from '../../../core/index.ts'
+import { type Json, loadCatalog, preparePastedYaml } from '../../../core/index.ts'
 import { findRowShape } from '../../../wizard/form/find-row-shape.ts'
 import type { FieldEntry, Lens } from '../../../wizard/form/step.ts'
 import { podLabelsRow } from '../../../wizard/steps/pods/pod-labels.ts'
@@ -10,6 +10,7 @@ import { createRowsCodec } from './rows-codec.ts'
 const catalog = await loadCatalog('0.38')
 const env = 'controlPlane.statefulSet.env'
 const flags = 'controlPlane.distro.k8s.apiServer.extraArgs'
+const mounts = 'controlPlane.statefulSet.persistence.addVolumeMounts'
 const annotations = 'controlPlane.statefulSet.annotations'
 
 /** Pastes into a new row, and returns the value of the setting, its error, or null for plain text. */
@@ -56,6 +57,16 @@ test.each([
   ['sync.fromHost.secrets', 'byName: {"": a/*}', { enabled: true, mappings: { byName: { '': 'a/*' } } }],
   ['networking.replicateServices', 'toHost: [{from: a/b, to: c}]', { toHost: [{ from: 'a/b', to: 'c' }] }],
   ['sync.toHost.customResources', 'a.io: {patches: []}', { section: { 'a.io': { patches: [] } } }],
+  [
+    annotations,
+    'a: 0420\nb: 1.10\non: no\nc: .inf\nd:',
+    { a: '0420', b: '1.10', on: 'no', c: '.inf', d: '' },
+  ],
+  [annotations, 'annotations: {a: &x true, b: *x, c: "1" } # 2', { a: 'true', b: 'true', c: '1' }],
+  [annotations, 'a: ~', null],
+  [env, '- name: UMASK\n  value: 0027', [{ name: 'UMASK', value: '0027' }]],
+  [flags, '- --v\n- 03', ['--v', '03']],
+  [mounts, '- {name: 1, readOnly: true}', [{ name: '1', readOnly: true }]],
   [flags, '--v=3\n--header=a: b', null],
   [flags, '--header=a: b', null],
   [flags, '--header=a: [b]', null],
@@ -63,6 +74,18 @@ test.each([
   [annotations, '{{ .Release.Name }}', null],
 ])('%s: %j gives %j', (path, text, expected) => {
   expect(paste(path, text)).toEqual(expected)
+})
+
+test.each([
+  { pasted: 'helm:\n- chart: # why\n    name: 1.10\n', inserted: '- chart: # why\n    name: 1.10\n' },
+  { pasted: 'deploy:\r\n      vcluster:\r\n        helm: [a]', inserted: '[a]' },
+  { pasted: '- chart:\n    name: a', inserted: '- chart:\n    name: a' },
+  { pasted: '  chart:\n    name: a', inserted: '  chart:\n    name: a' },
+  { pasted: 'helm: [a]\nmanifests: b', inserted: 'helm: [a]\nmanifests: b' },
+])('a YAML box gets $inserted for $pasted', ({ pasted, inserted }) => {
+  expect(preparePastedYaml(pasted, ['experimental', 'deploy', 'vcluster', 'helm'], () => false)).toBe(
+    inserted,
+  )
 })
 
 test('leaves the value of a pair as text', () => {

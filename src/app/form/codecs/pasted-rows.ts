@@ -1,23 +1,23 @@
 import {
-  alignFirstLine,
   asList,
   asMap,
   type ChartSetting,
   isObject,
   type Json,
   type JsonObject,
+  preparePastedYaml,
 } from '../../../core/index.ts'
 import { createRow, insertRows } from '../../../ui/input-rows.ts'
 import type { RowShape } from '../../../wizard/form/row-shape.ts'
 import { formatInputText } from './codecs.ts'
-import { isMapShape } from './parse-rows.ts'
+import { hasTextColumn, isMapShape } from './parse-rows.ts'
 import { type EditableRow, isRowLeftBlank, splitCellsAtSeparators } from './row-cells.ts'
 import { convertValueToRows } from './rows-codec.ts'
 import { canShowAsRows } from './rows-fit.ts'
 import { createYamlCodec } from './yaml-codec.ts'
 
 // Reads YAML that is pasted into rows. A pasted row remembers its value like a row of the file, so it keeps
-// its types, and keys that have no column.
+// keys that have no column.
 
 type Rows = readonly EditableRow[]
 
@@ -42,7 +42,8 @@ const yamlParser = createYamlCodec({ type: 'any' }).contentParser
 export function pasteYaml(text: string, target: PasteTarget): PasteResult | null {
   if (isMeantAsText(text, target)) return null
   const { shape, setting } = target
-  const value = removeParentKeys(parseSelection(text), setting.path)
+  const yamlText = preparePastedYaml(text, setting.path, (key) => hasTextColumn(shape, key))
+  const value = yamlParser.safeParse(yamlText).data
   if (!shape.sectionConverter || !isSection(value)) return pasteCollection(value, target)
   if (!canShowAsRows(shape, value, undefined)) return { section: value }
   return pasteCollection(shape.sectionConverter.read(value), target)
@@ -53,36 +54,6 @@ function isMeantAsText(text: string, { shape, rows, rowIndex, columnIndex }: Pas
   // For example, `[::1]` after `--bind-address=`.
   const continuesCell = Boolean(rows[rowIndex]?.cells[columnIndex]) && /^\[[^"'\s]*\]$/.test(text)
   return isValueOfPair || continuesCell
-}
-
-/** A selection often begins after the indentation of its first line, and a web page may drop all of it. */
-function parseSelection(text: string): Json | undefined {
-  const lines = text.replaceAll(/^[ \u00a0]+/gm, (indent) => ' '.repeat(indent.length)).split(/\r\n?|\n/)
-  const firstLine = lines.find((line) => /^\s*[^\s#]/.test(line)) ?? ''
-  const alignedLines = alignFirstLine(lines) ?? lines
-  // Without its alignment, `- a` above an indented `- b` would be the valid item `a - b`.
-  const readings = /^\s*- /.test(firstLine)
-    ? [alignedLines, lines, ...indentFlatItems(lines)]
-    : [lines, alignedLines]
-  for (const reading of new Set(readings)) {
-    const { data } = yamlParser.safeParse(reading.join('\n'))
-    if (data) return data
-  }
-  return undefined
-}
-
-/** Gives no reading if a key opens a block, because its end would be a guess. */
-function indentFlatItems(lines: readonly string[]): readonly (readonly string[])[] {
-  if (!lines.every((line) => line === '' || /^(?:- )?\w+: \S/.test(line))) return []
-  return [lines.map((line) => (line.startsWith('- ') ? line : `  ${line}`))]
-}
-
-/** People copy a value together with its key, or with its whole path. */
-function removeParentKeys(value: Json | undefined, path: ChartSetting['path']): Json | undefined {
-  const [key = '', ...otherKeys] = Object.keys(asMap(value))
-  const child = asMap(value)[key]
-  const isParent = otherKeys.length === 0 && path.includes(key) && isCollection(child)
-  return isParent ? removeParentKeys(child, path) : value
 }
 
 const isCollection = (value: Json | undefined): boolean => typeof value === 'object' && value !== null

@@ -26,13 +26,16 @@ interface TextAreaFieldProps extends ControlProps {
   readonly input: TextAreaInput
   /** Converts between the value of the setting and the text, which may be plain text or YAML. */
   readonly codec: ControlCodec<string>
+  /** Returns the text to insert for one that is pasted at the start of a line. */
+  readonly preparePaste?: (text: string) => string
 }
 
 /**
  * A text area at full width. While it is empty, it shows the default, and offers to start from that or from
  * an example.
  */
-export function TextAreaField({ setting, entry, ids, codec, input }: TextAreaFieldProps): React.JSX.Element {
+export function TextAreaField(props: TextAreaFieldProps): React.JSX.Element {
+  const { setting, entry, ids, codec, input, preparePaste } = props
   const { content: text, error, onChange, onFocus, onBlur, onReset, note } = input
   const hasError = error !== null
   // `formatDefaultValue` returns the same message for every kind of empty default.
@@ -42,6 +45,22 @@ export function TextAreaField({ setting, entry, ids, codec, input }: TextAreaFie
     ? `${controlMessages.defaultComment()}\n${defaultText}`
     : controlMessages.notSetPlaceholder()
   const starterText = defaultText || entry.example
+
+  function handlePaste(event: React.ClipboardEvent<HTMLTextAreaElement>): void {
+    const box = event.currentTarget
+    const textBefore = text.slice(0, box.selectionStart)
+    // Further in, the text is a part of the value, or even of a string.
+    if (!preparePaste || (textBefore.trim() !== '' && !textBefore.endsWith('\n'))) return
+    const pastedText = event.clipboardData.getData('text')
+    const insertedText = preparePaste(pastedText)
+    if (insertedText === pastedText) return
+    event.preventDefault()
+    const cursor = textBefore.length + insertedText.length
+    box.value = textBefore + insertedText + text.slice(box.selectionEnd)
+    box.setSelectionRange(cursor, cursor)
+    onChange(box.value, 'insertFromPaste')
+  }
+
   return (
     <SettingFrame
       id={ids.control}
@@ -60,6 +79,7 @@ export function TextAreaField({ setting, entry, ids, codec, input }: TextAreaFie
         aria-describedby={ids.describedBy({ hasError })}
         onChange={({ target, nativeEvent }) => onChange(target.value, (nativeEvent as InputEvent).inputType)}
         onKeyDown={keepIndentation}
+        onPaste={handlePaste}
         onFocus={onFocus}
         onBlur={onBlur}
       />

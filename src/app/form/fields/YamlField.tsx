@@ -1,21 +1,31 @@
 import { useMemo } from 'react'
-import type { JsonObject } from '../../../core/index.ts'
+import { type JsonObject, preparePastedYaml } from '../../../core/index.ts'
+import { findRowShape } from '../../../wizard/form/find-row-shape.ts'
 import { addYamlAdvice } from '../../../wizard/help/yaml-advice.ts'
 import type { ControlProps } from './controls.tsx'
 import { TextAreaField } from './TextAreaField.tsx'
 import { createMergedMapCodec, pickShownDefaults } from '../codecs/merged-map.ts'
+import { hasTextColumn } from '../codecs/parse-rows.ts'
 import { createYamlCodec } from '../codecs/yaml-codec.ts'
 import { useDeletedDefaults } from './use-deleted-defaults.ts'
 import { useSettingInput } from './use-setting.ts'
 
+interface YamlFieldProps extends ControlProps {
+  readonly preparePaste: (text: string) => string
+}
+
 /** A text area in which the user edits the value of any setting as YAML. */
-export default function YamlField(props: ControlProps): React.JSX.Element {
-  const defaults = useMemo(() => pickShownDefaults(props.setting), [props.setting])
+export default function YamlField(controlProps: ControlProps): React.JSX.Element {
+  const { setting } = controlProps
+  const preparePaste = (text: string): string =>
+    preparePastedYaml(text, setting.path, (key) => hasTextColumn(findRowShape(setting), key))
+  const props = { ...controlProps, preparePaste }
+  const defaults = useMemo(() => pickShownDefaults(setting), [setting])
   const hasDefaults = Object.keys(defaults).length > 0
   return hasDefaults ? <MergedMapField {...props} defaults={defaults} /> : <PlainYamlField {...props} />
 }
 
-function PlainYamlField(props: ControlProps): React.JSX.Element {
+function PlainYamlField(props: YamlFieldProps): React.JSX.Element {
   const codec = useMemo(() => createYamlCodec(props.setting), [props.setting])
   const input = useSettingInput(props.setting, codec, props.entry)
   const entry = { ...props.entry, help: addYamlAdvice(props.entry.help, props.setting.path) }
@@ -25,7 +35,7 @@ function PlainYamlField(props: ControlProps): React.JSX.Element {
 function MergedMapField({
   defaults,
   ...props
-}: ControlProps & { readonly defaults: JsonObject }): React.JSX.Element {
+}: YamlFieldProps & { readonly defaults: JsonObject }): React.JSX.Element {
   const codec = useMemo(() => createMergedMapCodec(defaults), [defaults])
   const input = useDeletedDefaults(useSettingInput(props.setting, codec, props.entry), codec, defaults)
   return <TextAreaField {...props} codec={codec} input={input} />

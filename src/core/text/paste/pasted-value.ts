@@ -1,0 +1,93 @@
+import { resolveScalarLikeGo } from '../go/resolve-scalar.ts'
+import type { Path } from '../json.ts'
+import { inputLimits } from '../values/limits.ts'
+import type { YamlChild, YamlNode } from '../values/syntax/nodes.ts'
+import { parseYamlRoots } from '../values/syntax/read-nodes.ts'
+import { alignFirstLine, removeCommonIndent } from './indent.ts'
+
+// Prepares YAML that is pasted into a control for one setting. It edits the text, and not the parsed value,
+// which has lost the spelling.
+
+/** Whether the scalar under a key must be a string. An item of a list has the empty key. */
+type StringTest = (key: string) => boolean
+
+/** Returns the text unchanged if it needs no repair, or is not a YAML map or list. */
+export function preparePastedYaml(text: string, path: Path, isString: StringTest): string {
+  if (text.length > inputLimits.textCharacters) return text
+  const alignedText = listReadings(text).find((reading) => isCollection(parseYamlRoots(reading)[0]))
+  if (alignedText === undefined) return text
+  return quoteStrings(removeParentKeys(alignedText, path), isString)
+}
+
+const isCollection = (node: YamlNode | undefined): boolean => node?.kind === 'map' || node?.kind === 'list'
+
+/** Matches a line such as `- chart:`, below which any indentation is meant. */
+const blockStartPattern = /(?::| [|>][-+\d]*)(?: +#.*| *)$/
+
+/** A selection often begins after the indentation of its first line, and a web page may drop all of it. */
+function listReadings(text: string): readonly string[] {
+  const lines = text.replaceAll(/^[ \u00a0]+/gm, (indent) => ' '.repeat(indent.length)).split(/\r\n?|\n/)
+  const firstLine = lines.find((line) => /^\s*[^\s#]/.test(line)) ?? ''
+  const alignedLines = alignFirstLine(lines) ?? lines
+  // Without its alignment, `- a` above an indented `- b` would be the valid item `a - b`.
+  const readings =
+    /^\s*- /.test(firstLine) && !blockStartPattern.test(firstLine)
+      ? [alignedLines, lines, ...indentFlatItems(lines)]
+      : [lines, alignedLines]
+  return readings.map((reading) => reading.join('\n'))
+}
+
+/** Gives no reading if a key opens a block, because its end would be a guess. */
+function indentFlatItems(lines: readonly string[]): readonly (readonly string[])[] {
+  if (!lines.every((line) => line === '' || /^(?:- )?\w+: \S/.test(line))) return []
+  return [lines.map((line) => (line.startsWith('- ') ? line : `  ${line}`))]
+}
+
+/** People copy a value together with its key, or with its whole path. */
+function removeParentKeys(text: string, path: Path): string {
+  const [root] = parseYamlRoots(text)
+  let node = root
+  while (node?.kind === 'map' && node.children.length === 1) {
+    const [{ key, value }] = node.children as readonly [YamlChild]
+    if (!path.includes(key) || !isCollection(value)) break
+    node = value
+  }
+  if (!node || node === root) return text
+  const start = node.startAfterAnchorAndTag
+  const column = start - text.lastIndexOf('\n', start - 1) - 1
+  if (node.isFlow) return text.slice(start, node.end)
+  return removeCommonIndent(`${' '.repeat(column)}${text.slice(start)}`.split('\n')).join('\n')
+}
+
+/** Quotes what must be a string, but would be read as something else: Helm takes `0420` for 272. */
+function quoteStrings(text: string, isString: StringTest): string {
+  const [root] = parseYamlRoots(text)
+  if (!root) return text
+  let result = ''
+  let offset = 0
+  for (const { start, end } of listStringRanges(root, isString)) {
+    const source = text.slice(start, end)
+    if (resolveScalarLikeGo(source).type === 'text' || source === 'null' || source === '~') continue
+    // An empty value begins directly after its colon.
+    result += `${text.slice(offset, start)}${source === '' ? ' ' : ''}"${source}"`
+    offset = end
+  }
+  return result + text.slice(offset)
+}
+
+/** Lists the unquoted scalars that must be strings, with their keys, in the order of the text. */
+function listStringRanges(node: YamlNode, isString: StringTest): readonly { start: number; end: number }[] {
+  return node.children.flatMap(({ key, keyNode, value, hasColon, afterIndicatorOffset }) => {
+    if (isCollection(value)) return listStringRanges(value, isString)
+    if (!isString(key)) return []
+    const scalarRanges = [keyNode, value].flatMap((scalar) =>
+      scalar?.kind === 'scalar' && scalar.quote === '' && !scalar.isTagged
+        ? { start: scalar.startAfterAnchorAndTag, end: scalar.end }
+        : [],
+    )
+    const isEmpty = value.kind === 'empty' && hasColon && !value.isTagged && value.anchor === null
+    return isEmpty
+      ? [...scalarRanges, { start: afterIndicatorOffset, end: afterIndicatorOffset }]
+      : scalarRanges
+  })
+}
