@@ -17,6 +17,7 @@ const svgPathsByName = {
   'to-fill-in': 'M2.5 6V3.5H5M11 3.5h2.5V6M13.5 10v2.5H11M5 12.5H2.5V10M5.5 8h5', // Four corners around a dash.
   undo: 'M3 6.5h6.2a3.6 3.6 0 0 1 0 7.2H6.5M6 3.3L2.8 6.5 6 9.7',
   redo: 'M13 6.5H6.8a3.6 3.6 0 0 0 0 7.2h2.7M10 3.3l3.2 3.2L10 9.7',
+  reset: 'M13.5 13.5H5.3L2.2 10.4l7.6-7.6 4.2 4.2-6.5 6.5M5.3 7.3l4.2 4.2', // An eraser.
   download: 'M8 2.5v8M4.5 7.5L8 11l3.5-3.5M2.5 13.5h11',
   open: 'M1.8 12.8V3.5h4.4l1.6 1.8h5.4v2M1.8 12.8l2-5.5h10.6l-2 5.5z', // An open folder.
   file: 'M4 1.8h5l3 3v9.4H4zM9 1.8v3h3',

@@ -21,7 +21,7 @@ import {
   applyEditorTextToConfig,
   getEditorText,
   getTextBeforeLastEdit,
-  startUndoStep,
+  isolateNextTextChange,
   expectPaste,
 } from '../base/state/edit-values.ts'
 import { deriveConfigView, getWizardState } from '../base/state/store.ts'
@@ -48,14 +48,17 @@ export function rememberCopiedText(text: string): void {
 /** Returns false if the editor is to insert the snippet itself. */
 export function tryPlacePaste(paste: Paste): boolean {
   applyEditorTextToConfig()
-  startUndoStep()
   const previousText = stripBomAndCrlf(getTextBeforeLastEdit())
   const isOwnCopy = paste.snippet === lastCopiedText
   const result = placePaste({ ...paste, previousText, isOwnCopy }, getWizardState().catalog)
   const lookInside = (): void => void offerWrappedSettings(paste, result).catch(reportLoadFailure)
-  if (result) showResult(paste, result, lookInside)
-  else if (!isOwnCopy || replacesWholeFile(paste)) expectPaste(lookInside)
-  return result !== null
+  if (result) {
+    showResult(paste, result, lookInside)
+    return true
+  }
+  isolateNextTextChange()
+  if (!isOwnCopy || replacesWholeFile(paste)) expectPaste(lookInside)
+  return false
 }
 
 /** Lets the reader of Open existing look at a pasted text, and offers to merge the values that it finds. */

@@ -2,7 +2,11 @@ import { resolveDeploymentMode, type Finding, type Fix } from '../../core/index.
 import type { TextFix } from '../../core/checks/language/index.ts'
 import type { LanguageService, QuickFix } from '../../editor/language-service.ts'
 import { t } from '../../i18n/index.ts'
-import { applyEditorTextToConfig, holdBackSyntaxError, startUndoStep } from '../base/state/edit-values.ts'
+import {
+  applyEditorTextToConfig,
+  holdBackSyntaxError,
+  isolateNextTextChange,
+} from '../base/state/edit-values.ts'
 import { needsPreview } from '../base/state/needs-preview.ts'
 import { locateFindingsInText } from '../base/routing/place-finding.ts'
 import { revealInManifests } from '../base/routing/reveal-in-output.ts'
@@ -83,11 +87,9 @@ function buildTextQuickFix(fix: TextFix, isTopRanked: boolean): QuickFix {
     title: fix.title,
     isPreferred: isTopRanked,
     run: (applyEdits) => {
-      startUndoStep()
+      isolateNextTextChange()
       applyEdits(fix.edits)
       applyEditorTextToConfig()
-      // Start another step, so that later typing is not undone together with the fix.
-      startUndoStep()
     },
   }
 }

@@ -85,7 +85,7 @@ export const shortcutMessages = {
   macNote: () => t`On a Mac, use Command instead of Ctrl, except for Ctrl M.`,
   keysAndActions: (): readonly (readonly [keys: string, action: string])[] => [
     ['/', t`Search all settings`],
-    [t`Ctrl Z`, t`Undo the last change (outside text fields)`],
+    [t`Ctrl Z`, t`Undo the last change; while you type, only the typing`],
     [t`Ctrl Shift Z`, t`Redo the last undone change`],
     [t`Tab, Shift Tab`, t`Next and previous field; also leaves the editor`],
     ['F1', t`In a field: show its long help`],

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { focusSearchField } from '../base/routing/setting-address.ts'
-import { hasOwnUndo, isSearchShortcut } from '../base/components/shortcut-keys.ts'
+import { isEditable, isSearchShortcut, readUndoShortcut } from '../base/components/shortcut-keys.ts'
 import { redo, undo } from '../base/state/dispatch.ts'
 
 /** Handles the keyboard shortcuts for search (a slash), undo (Ctrl+Z) and redo (Ctrl+Shift+Z or Ctrl+Y). */
@@ -19,11 +19,8 @@ function runShortcut(event: KeyboardEvent): void {
 }
 
 function findUndoOrRedoAction(event: KeyboardEvent): (() => void) | null {
-  const hasShortcutModifier = (event.ctrlKey || event.metaKey) && !event.altKey
-  if (!hasShortcutModifier) return null
-  // In a text field, the browser's own undo takes precedence.
-  if (hasOwnUndo(event.target)) return null
-  const key = event.key.toLowerCase()
-  if (key === 'z') return event.shiftKey ? redo : undo
-  return key === 'y' ? redo : null
+  const shortcut = readUndoShortcut(event)
+  // The form handles the key in its own fields. In any other text box, it is the browser's.
+  if (!shortcut || isEditable(event.target)) return null
+  return shortcut === 'undo' ? undo : redo
 }

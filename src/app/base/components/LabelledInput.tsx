@@ -31,6 +31,8 @@ export function LabelledControlRow(props: LabelledControlRowProps): React.JSX.El
 
 /** The text, the error and the event handlers of a text input. */
 export interface TextInputState {
+  /** Set if the text is written to the config through the page's form. */
+  readonly fieldName?: string
   /** The text that the input shows. */
   readonly content: string
   readonly error: string | null
@@ -44,6 +46,7 @@ export const buildInputProps = (id: string, input: TextInputState) => {
   return {
     id,
     value: input.content,
+    'data-field': input.fieldName,
     invalid: hasError,
     'aria-describedby': buildFieldIds(id).describedBy({ hasError }),
     onChange: (event: React.ChangeEvent<HTMLInputElement>) => input.onChange(event.target.value),

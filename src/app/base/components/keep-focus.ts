@@ -1,5 +1,3 @@
-import { focusKeepingUndoShortcut } from './shortcut-keys.ts'
-
 // Keeps the keyboard focus nearby when an action, such as a fix, removes the button that triggered it.
 
 /** The number of animation frames to wait for the page to show the change. */
@@ -34,7 +32,7 @@ function restoreLostFocus(ancestors: readonly Element[], framesLeft: number): vo
   const isFocusLost = document.activeElement === null || document.activeElement === document.body
   if (isFocusLost) {
     const target = findNearestControl(ancestors) ?? document.querySelector<HTMLElement>('main h1')
-    if (target) focusKeepingUndoShortcut(target)
+    target?.focus({ preventScroll: true })
   } else if (framesLeft > 0) {
     requestAnimationFrame(() => restoreLostFocus(ancestors, framesLeft - 1))
   }

@@ -5,23 +5,18 @@
  * Checks whether the user can type into an element. Checkboxes do not count, and neither do radio buttons,
  * which include cards and segmented controls.
  */
-const isEditable = (target: EventTarget | null): boolean =>
+export const isEditable = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
   (target.isContentEditable || target.matches('input:not([type=radio], [type=checkbox]), textarea'))
 
-/** The control that `focusKeepingUndoShortcut` has focused, until the user types into it. */
-let autoFocusedControl: EventTarget | null = null
-
-/** Focuses a control after an action. Until the user types there, Ctrl+Z takes that action back. */
-export function focusKeepingUndoShortcut(control: HTMLElement): void {
-  control.focus({ preventScroll: true })
-  autoFocusedControl = control
-  control.addEventListener('input', () => (autoFocusedControl = null), { once: true })
+/** Recognises Ctrl+Z, and Ctrl+Shift+Z or Ctrl+Y. */
+export function readUndoShortcut(event: KeyboardEvent): 'undo' | 'redo' | null {
+  const hasShortcutModifier = (event.ctrlKey || event.metaKey) && !event.altKey
+  if (!hasShortcutModifier) return null
+  const key = event.key.toLowerCase()
+  if (key === 'z') return event.shiftKey ? 'redo' : 'undo'
+  return key === 'y' ? 'redo' : null
 }
-
-/** Checks whether Ctrl+Z should be left to the browser, which undoes the typing in the element. */
-export const hasOwnUndo = (target: EventTarget | null): boolean =>
-  isEditable(target) && target !== autoFocusedControl
 
 /** Checks whether a slash was typed outside text fields, code panes and dialogs. */
 export function isSearchShortcut({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {

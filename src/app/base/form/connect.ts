@@ -25,6 +25,7 @@ export default function TextFieldBridge({ name, onStateChange }: TextFieldBridge
   // its parent render endlessly. An effect event can read them without depending on them.
   const sendState = useEffectEvent((latestContent: string, latestError: string | null) =>
     onStateChange({
+      fieldName: name,
       content: latestContent,
       error: latestError,
       onChange: inputState.onChange,

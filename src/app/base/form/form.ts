@@ -4,6 +4,7 @@ import { dispatch } from '../state/dispatch.ts'
 import { useInvalidInputStore, type InvalidInputReport } from '../state/invalid-inputs.ts'
 import { getWizardState, subscribeBeforePaint, type WizardState } from '../state/store.ts'
 import { type FormField, readSuggestion } from './field.ts'
+import { getGestureNumber } from './gestures.ts'
 import { type InvalidInput, publishInvalidInputs } from './publish-invalid-inputs.ts'
 
 // Tracks the input in form fields: what the user has typed, usually a text. Valid input is written to the
@@ -66,7 +67,8 @@ export function writeInputToConfig<Input, Value extends Json | undefined>(
 
   // `dispatch` queues actions, because it may first have to load code. So the snapshot is taken in `onDone`,
   // which runs when the queue has reached this point. That works for an empty list of actions too.
-  dispatch(actions, { undoGroup: field.name, onDone: () => takeConfigSnapshot(record) })
+  const undoGroup = `${field.name} ${getGestureNumber()}`
+  dispatch(actions, { undoGroup, onDone: () => takeConfigSnapshot(record) })
 }
 
 function takeConfigSnapshot(record: InputRecord): void {

@@ -13,6 +13,7 @@ import {
   pageForm,
   revealInputError,
 } from './form.ts'
+import { setGesturesWatched } from './gestures.ts'
 
 // Hooks that connect a control, such as a text input, to the form of the page and to its value in the config.
 //
@@ -28,6 +29,7 @@ import {
 
 /** What a control needs to show and edit a field. */
 interface FieldBinding<Content> {
+  readonly fieldName: string
   /** What the user has typed or, if there is nothing, the value from the config. */
   readonly content: Content
   readonly isShowingConfigValue: boolean
@@ -66,6 +68,7 @@ export function useField<Content, Value extends Json | undefined>(
   const { isTouched: wasLeft, error } = fieldState
   const shouldShowError = hasUserInput && wasLeft
   return {
+    fieldName: name,
     content: hasUserInput ? (input as Content) : configContent,
     isShowingConfigValue: !hasUserInput,
     error: shouldShowError ? (error?.message ?? null) : null,
@@ -99,6 +102,7 @@ export function useTextField<Value extends Json>(field: FormField<string, Value>
 /** Registers a control that appears on screen, and checks any input that is left from earlier. */
 function handleMount(name: string, contentTypeName: string): void {
   mountedFieldNames.add(name)
+  setGesturesWatched(true)
   const leftoverInput = pageForm.getValues(name)
   if (typeof leftoverInput !== contentTypeName) {
     // If there is input, it comes from the other control of the field. This control cannot show it.
@@ -124,6 +128,7 @@ async function discardInputIfNowValid(name: string): Promise<void> {
 /** Unregisters a control that leaves the screen, and deals with its input. */
 function handleUnmount(name: string): void {
   mountedFieldNames.delete(name)
+  setGesturesWatched(mountedFieldNames.size > 0)
   // Valid input is already in the config, so it counts as outdated once its field is off screen.
   discardOutdatedInputs()
   // Invalid input stays. Revealing its error adds it to the page's list of errors, which reminds the user of

@@ -1,10 +1,11 @@
-import type { Catalog, Config, DerivedView } from '../../../core/index.ts'
+import { type Catalog, type Config, type DerivedView, isSameJson, type Json } from '../../../core/index.ts'
 import {
   getViewBeforeUndoStep,
   getWizardState,
   showConfig,
   showValuesEarlyIfPossible,
   type UndoHistory,
+  type WizardState,
 } from './wizard-state.ts'
 
 // Changes the config of the page and keeps the undo history.
@@ -19,6 +20,9 @@ export interface ConfigChange {
   /** Consecutive edits with the same group, such as keystrokes in one field, form one undo step. */
   readonly undoGroup?: string | undefined
 }
+
+/** `history` stands for Undo and Redo. */
+export type ChangeSource = 'field' | 'action' | 'history'
 
 /** Returns null if there is nothing to undo. */
 export function planUndo(): ConfigChange | null {
@@ -44,23 +48,64 @@ export function planRedo(): ConfigChange | null {
 
 const maxUndoSteps = 200
 
-/** The undo group of the change that was shown last. */
-let lastUndoGroup: string | undefined
+/** The undo step of the last edit, which further edits of its group extend. */
+let openStep: { readonly undoGroup: string | undefined; readonly stateBefore: WizardState } | null = null
+
+const continuesOpenStep = (undoGroup: string | undefined): boolean =>
+  undoGroup !== undefined && undoGroup === openStep?.undoGroup
+
+/** Makes the next edit a new undo step, whatever its group. */
+export function closeUndoStep(): void {
+  openStep = null
+}
 
 /** Returns null if the page already has `editedConfig`. */
 export function planConfigEdit(editedConfig: Config, undoGroup: string | undefined): ConfigChange | null {
   const { config, undoStack } = getWizardState()
   if (editedConfig === config) return null
-  const continuesUndoStep = undoGroup !== undefined && undoGroup === lastUndoGroup
-  const nextUndoStack = continuesUndoStep ? undoStack : [...undoStack, config].slice(-maxUndoSteps)
+  const nextUndoStack = continuesOpenStep(undoGroup) ? undoStack : [...undoStack, config].slice(-maxUndoSteps)
   return { config: editedConfig, history: { undoStack: nextUndoStack, redoStack: [] }, undoGroup }
 }
 
-/** Shows a planned change in the page. `catalog` must belong to the chart of the changed config. */
-export function showConfigChange(change: ConfigChange, catalog: Catalog): void {
-  lastUndoGroup = change.undoGroup
-  showConfig(change.config, catalog, { ...change.history, viewBeforeEdit: chooseViewBeforeEdit(change) })
+/**
+ * Shows a planned change in the page. `catalog` must belong to the chart of the changed config. To keep
+ * typing fast, the findings and manifests follow one frame later if the change comes from a field.
+ */
+export function showConfigChange(change: ConfigChange, catalog: Catalog, source: ChangeSource): void {
+  const { config, history, undoGroup } = change
+  if (source === 'history') closeUndoStep()
+  else if (!continuesOpenStep(undoGroup)) openStep = { undoGroup, stateBefore: getWizardState() }
+  // The fast way is not available while the page is still loading its rules.
+  const isShownEarly = source === 'field' && showValuesEarlyIfPossible(config, history)
+  if (!isShownEarly) showConfig(config, catalog, { ...history, viewBeforeEdit: chooseViewBeforeEdit(change) })
+  if (openStep) dropStepIfEmpty(openStep.stateBefore)
 }
+
+/** A step may end where it began. For example, typing the invalid `9 GB` writes `9` and takes it back. */
+function dropStepIfEmpty(stateBefore: WizardState): void {
+  const state = getWizardState()
+  if (!looksTheSame(stateBefore, state)) return
+  closeUndoStep()
+  // A received link knows its config by identity. But a retyped proposal is a decision, which `aside` notes.
+  const hasSameNotes = isSamePlainData(stateBefore.config.aside, state.config.aside)
+  showConfig(hasSameNotes ? stateBefore.config : state.config, state.catalog, stateBefore)
+}
+
+function looksTheSame(first: WizardState, second: WizardState): boolean {
+  const areFilesKnown = first.areOutputsReady && second.areOutputsReady
+  const isSameFile = areFilesKnown && first.view.valuesYaml === second.view.valuesYaml
+  return isSameFile && isSamePlainData(pickVisible(first), pickVisible(second))
+}
+
+const pickVisible = ({ config, view }: WizardState) => ({
+  ...config,
+  overrides: view.effectiveValues,
+  text: '',
+  aside: [],
+})
+
+// The casts are safe, because a config is plain JSON.
+const isSamePlainData = (first: object, second: object): boolean => isSameJson(first as Json, second as Json)
 
 /**
  * Returns the view against which the page compares the new values file, in order to mark the changed lines.
@@ -73,15 +118,4 @@ function chooseViewBeforeEdit(change: ConfigChange): DerivedView | null {
   // `config.text` is the values file as the user last typed or pasted it. Edits in the form leave it alone.
   const isWrittenByHand = change.config.text !== currentState.config.text
   return isWrittenByHand ? null : getViewBeforeUndoStep(currentState, change.history)
-}
-
-/**
- * Shows a change that comes from a field of the form. To keep typing fast, the field and the values file are
- * updated at once, and the findings and manifests follow one frame later.
- */
-export function showFieldChange(change: ConfigChange, catalog: Catalog): void {
-  lastUndoGroup = change.undoGroup
-  const hasSucceeded = showValuesEarlyIfPossible(change.config, change.history)
-  // The fast way is not available while the page is still loading its rules.
-  if (!hasSucceeded) showConfigChange(change, catalog)
 }

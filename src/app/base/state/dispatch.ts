@@ -15,12 +15,13 @@ import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { getChartCatalog, getConfigManifests, loadMissingCharts } from './charts-for-actions.ts'
 import {
+  type ChangeSource,
+  closeUndoStep,
   type ConfigChange,
   planConfigEdit,
   planRedo,
   planUndo,
   showConfigChange,
-  showFieldChange,
 } from './config-change.ts'
 import { logRecentAnswer } from './recent-answers.ts'
 import { getWizardState, loadConfigCharts, showConfig, type UndoHistory } from './wizard-state.ts'
@@ -149,6 +150,7 @@ export async function initialiseState(
     : await loadCatalog(config.chart)
   if (!catalog) throw new Error(`Chart ${config.chart} is not offered`)
   queue = []
+  closeUndoStep()
   showConfig(config, catalog, {
     undoStack: history.undoStack,
     redoStack: history.redoStack,
@@ -266,11 +268,14 @@ function finishRequest(request: ChangeRequest, change: ConfigChange | null, cata
   const stateBefore = getWizardState()
   queue = queue.slice(1)
   if (change) {
-    const comesFromField = listActions(request)[0]?.type === 'field'
-    if (comesFromField) showFieldChange(change, catalog)
-    else showConfigChange(change, catalog)
+    showConfigChange(change, catalog, findChangeSource(request))
     if (request.controlId)
       logRecentAnswer({ controlId: request.controlId, stateBefore, stateAfter: getWizardState() })
   }
   request.onDone?.()
+}
+
+function findChangeSource({ actions }: ChangeRequest): ChangeSource {
+  if (typeof actions === 'string') return 'history'
+  return actions[0]?.type === 'field' ? 'field' : 'action'
 }

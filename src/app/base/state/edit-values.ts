@@ -14,7 +14,7 @@ const undoPauseMs = 1000
 const minLongTextLength = 20_000
 
 /** The undo step that is being typed. Changes with the same `number` are undone together. */
-const undoStep = { number: 0, lastKeystrokeMs: 0, isClosed: false }
+const undoStep = { number: 0, lastKeystrokeMs: 0, isClosed: false, isNextChangeAlone: false }
 
 /** The editor's text if it is not applied to the config yet; otherwise null. */
 let pendingText: string | null = null
@@ -112,15 +112,16 @@ function parseAndCachePatch(text: string, isTyped: boolean): ConfigPatch {
 function assignKeystrokeToUndoStep(): number {
   const nowMs = performance.now()
   const hasTypingPaused = nowMs - undoStep.lastKeystrokeMs > undoPauseMs
-  if (undoStep.isClosed || hasTypingPaused) undoStep.number++
-  undoStep.isClosed = false
+  if (undoStep.isClosed || undoStep.isNextChangeAlone || hasTypingPaused) undoStep.number++
+  undoStep.isClosed = undoStep.isNextChangeAlone
+  undoStep.isNextChangeAlone = false
   undoStep.lastKeystrokeMs = nowMs
   return undoStep.number
 }
 
-/** Makes the next change of the text a separate undo step. */
-export function startUndoStep(): void {
-  undoStep.isClosed = true
+/** Makes the next change of the text an undo step of its own, apart from the typing before and after it. */
+export function isolateNextTextChange(): void {
+  undoStep.isNextChangeAlone = true
 }
 
 /** Returns the text that the editor shows, valid or not. */

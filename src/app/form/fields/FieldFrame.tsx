@@ -37,6 +37,8 @@ export interface SuggestedFix {
 export interface FieldFrameProps {
   /** The ID of the control. */
   readonly id: string
+  /** The name in the page's form, if the control writes through it. */
+  readonly fieldName?: string
   /**
    * The IDs by which links and findings locate the field, usually dotted paths. The field's own ID comes
    * first, followed by the IDs of other settings that it writes too.
@@ -95,7 +97,7 @@ export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
 }
 
 function buildContainerProps(
-  { path, anchors: [anchor], onHelp }: FieldFrameProps,
+  { path, anchors: [anchor], fieldName, onHelp }: FieldFrameProps,
   findings: readonly Finding[],
   setFocusInside: (isFocusInside: boolean) => void,
 ) {
@@ -104,6 +106,7 @@ function buildContainerProps(
   const keepScrollPosition = scrollAnchoringHandlers.onInputCapture
   return {
     'data-path': anchor,
+    'data-field': fieldName,
     'data-finding': findings[0]?.severity,
     onFocus: () => {
       setFocusInside(true)

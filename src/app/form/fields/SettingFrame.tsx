@@ -17,6 +17,7 @@ import { FieldFrame, type FieldFrameProps } from './FieldFrame.tsx'
 import { describeTier } from './LicenceTag.tsx'
 import { formMessages } from '../messages.ts'
 import { SettingResetButton } from './SettingResetButton.tsx'
+import { buildSettingFieldName } from './setting-field.ts'
 import { isEntryChanged } from '../shown.ts'
 import styles from './ValueField.module.css'
 import { createLazyComponent } from '../../base/loading/lazy-component.tsx'
@@ -61,6 +62,7 @@ export function SettingFrame({
   return (
     <FieldFrame
       {...forwardedProps}
+      fieldName={buildSettingFieldName(setting.path, entry)}
       anchors={status.anchors}
       path={setting.path}
       title={entry.title}

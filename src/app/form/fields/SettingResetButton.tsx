@@ -44,7 +44,7 @@ export function SettingResetButton({
   if (!isAlwaysShown && (wouldCauseNewProblem || hasFindingWithFix)) return null
   return (
     <IconButton
-      icon="undo"
+      icon="reset"
       // With the keyboard, emptying the field does the same.
       tabIndex={-1}
       label={formMessages.resetField(entry.title)}

@@ -69,7 +69,7 @@ export function useSettingInput<Content>(
   }
 
   function onReset(): void {
-    dispatch(buildSetAction(editedSetting, undefined), { undoGroup: name })
+    dispatch(buildSetAction(editedSetting, undefined))
     discardInput(name)
   }
 

@@ -115,7 +115,7 @@ test("the reader's first edit makes a copy, and their own work stays in the draf
   screen.getByText(/Your first change creates your own copy/)
   await page.step(/^High availability/)
   await page.user.clear(field())
-  await page.user.type(field(), '7')
+  await page.user.keyboard('7')
   await waitFor(() => expect(new Set(draftReplicas())).toEqual(new Set([2, 7])))
   await page.step(/^Shared version/)
   await hasHeading(title)

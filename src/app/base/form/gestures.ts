@@ -1,0 +1,101 @@
+import { runKeepingFocus } from '../components/keep-focus.ts'
+import { isEditable, readUndoShortcut } from '../components/shortcut-keys.ts'
+import { redo, undo } from '../state/dispatch.ts'
+import { useInvalidInputStore } from '../state/invalid-inputs.ts'
+
+// Tells the user's gestures apart, because each is one undo step: a click, a paste, or uninterrupted typing
+// in one control. It also decides whether Ctrl+Z in a field belongs to the page or to the browser. The
+// attribute `data-field`, on a control or around it, has the name of the field that it writes.
+
+type TextBox = HTMLInputElement | HTMLTextAreaElement
+
+let gestureNumber = 0
+let typedBox: TextBox | null = null
+
+/** The valid text from before the typing. The browser's undo must not go back further. */
+const textsBeforeTyping = new WeakMap<TextBox, string>()
+
+/** Where the focus was when the user last asked for an edit, such as an undo. */
+let focusBeforeEdit: Element | null = null
+
+export const getGestureNumber = (): number => gestureNumber
+
+// Leaving a control starts no gesture, because what it writes on leaving belongs to the typing.
+const listenersByEventType = {
+  click: startGesture,
+  focusin: startGesture,
+  paste: startGesture,
+  keydown: handleKey,
+  beforeinput: noteTextBeforeEdit,
+  input: handleInput,
+}
+
+export function setGesturesWatched(isWatched: boolean): void {
+  for (const [type, listener] of Object.entries(listenersByEventType))
+    document[isWatched ? 'addEventListener' : 'removeEventListener'](type, listener as EventListener, true)
+}
+
+function startGesture(): void {
+  gestureNumber++
+  typedBox = null
+}
+
+const readFieldName = (box: TextBox): string | undefined =>
+  box.closest<HTMLElement>('[data-field], dialog')?.dataset['field']
+
+const isFieldBox = (target: EventTarget | null): target is TextBox =>
+  isEditable(target) && readFieldName(target as TextBox) !== undefined
+
+const hasInvalidText = (box: TextBox): boolean =>
+  Object.hasOwn(useInvalidInputStore.getState().allInputsByFieldName ?? {}, readFieldName(box) ?? '')
+
+function noteTextBeforeEdit(): void {
+  const box = document.activeElement
+  focusBeforeEdit = box
+  if (isFieldBox(box) && box !== typedBox && !hasInvalidText(box)) textsBeforeTyping.set(box, box.value)
+}
+
+/** In a single line, these keys do not type: they change a number, choose an option or add a row. */
+const actionKeys = new Set(['ArrowUp', 'ArrowDown', 'Enter'])
+
+function handleKey(event: KeyboardEvent): void {
+  const { target: box, key, repeat, isComposing } = event
+  if (!isFieldBox(box) || isComposing) return
+  // Enter in a YAML box inserts its text by script, without `beforeinput`.
+  noteTextBeforeEdit()
+  if (box instanceof HTMLInputElement && actionKeys.has(key) && !repeat) startGesture()
+
+  const shortcut = readUndoShortcut(event)
+  if (!shortcut) return
+  const isTyping = box === typedBox && (shortcut === 'redo' || box.value !== textsBeforeTyping.get(box))
+  if (isTyping || hasInvalidText(box)) return
+  event.preventDefault()
+  startGesture()
+  runKeepingFocus(shortcut === 'undo' ? undo : redo)
+}
+
+/** Matches input types such as `insertFromPaste` and `deleteByCut`. */
+const clipboardOrDragPattern = /Paste|Cut|Drop|Drag/
+
+function handleInput(event: Event): void {
+  const { target, inputType = '' } = event as Event & Partial<InputEvent>
+  if (!isFieldBox(target) || clipboardOrDragPattern.test(inputType)) {
+    startGesture()
+  } else if (inputType.startsWith('history') && target !== focusBeforeEdit) {
+    revertStrayUndo(event, target)
+  } else if (target !== typedBox) {
+    startGesture()
+    typedBox = target
+  }
+}
+
+/**
+ * Chromium and WebKit keep one history for all inputs. Where the focused one has nothing left to undo, they
+ * take a character from one that was left. `beforeinput` does not tell in advance.
+ */
+function revertStrayUndo(event: Event, box: TextBox): void {
+  event.stopPropagation()
+  // React keeps `defaultValue` equal to the text that it has rendered.
+  box.value = box.defaultValue
+  if (focusBeforeEdit instanceof HTMLElement) focusBeforeEdit.focus()
+}
