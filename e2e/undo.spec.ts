@@ -71,6 +71,10 @@ test('each gesture in each kind of control is one undo step @journey', async ({ 
   await wizard.whole()
   await play('card', click('radio', /EKS/))
   const name = main.getByRole('textbox', { name: 'Name', exact: true })
+  await type(name, 'my-vcluster')()
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(main.getByRole('radio', { name: /EKS/ }).first()).not.toBeChecked()
+  await page.keyboard.press('ControlOrMeta+y')
   await play('name', type(name, 'shop'), pasteOver(name, 'team-a '))
 
   await wizard.step('High availability')

@@ -90,8 +90,8 @@ function handleInput(event: Event): void {
 }
 
 /**
- * Chromium and WebKit keep one history for all inputs. Where the focused one has nothing left to undo, they
- * take a character from one that was left. `beforeinput` does not tell in advance.
+ * Chromium keeps one history for all inputs. Where the focused one has nothing left to undo, it takes
+ * a character from one that was left. `beforeinput` does not tell in advance.
  */
 function revertStrayUndo(event: Event, box: TextBox): void {
   event.stopPropagation()

@@ -48,8 +48,13 @@ export function planRedo(): ConfigChange | null {
 
 const maxUndoSteps = 200
 
+interface UndoStep {
+  readonly undoGroup: string | undefined
+  readonly stateBefore: WizardState
+}
+
 /** The undo step of the last edit, which further edits of its group extend. */
-let openStep: { readonly undoGroup: string | undefined; readonly stateBefore: WizardState } | null = null
+let openStep: UndoStep | null = null
 
 const continuesOpenStep = (undoGroup: string | undefined): boolean =>
   undoGroup !== undefined && undoGroup === openStep?.undoGroup
@@ -78,31 +83,32 @@ export function showConfigChange(change: ConfigChange, catalog: Catalog, source:
   // The fast way is not available while the page is still loading its rules.
   const isShownEarly = source === 'field' && showValuesEarlyIfPossible(config, history)
   if (!isShownEarly) showConfig(config, catalog, { ...history, viewBeforeEdit: chooseViewBeforeEdit(change) })
-  if (openStep) dropStepIfEmpty(openStep.stateBefore)
+  if (openStep) dropStepIfEmpty(openStep)
 }
 
 /** A step may end where it began. For example, typing the invalid `9 GB` writes `9` and takes it back. */
-function dropStepIfEmpty(stateBefore: WizardState): void {
+function dropStepIfEmpty({ stateBefore, undoGroup }: UndoStep): void {
   const state = getWizardState()
-  if (!looksTheSame(stateBefore, state)) return
+  const areFilesKnown = stateBefore.areOutputsReady && state.areOutputsReady
+  if (!areFilesKnown || stateBefore.view.valuesYaml !== state.view.valuesYaml) return
+  const [before, after] = [splitOffNotes(stateBefore, undoGroup), splitOffNotes(state, undoGroup)]
+  if (!isSamePlainData(before.visible, after.visible)) return
   closeUndoStep()
-  // A received link knows its config by identity. But a retyped proposal is a decision, which `aside` notes.
-  const hasSameNotes = isSamePlainData(stateBefore.config.aside, state.config.aside)
-  showConfig(hasSameNotes ? stateBefore.config : state.config, state.catalog, stateBefore)
+  // A received link knows its config by identity.
+  const config = isSamePlainData(before.notes, after.notes) ? stateBefore.config : state.config
+  showConfig(config, state.catalog, stateBefore)
 }
 
-function looksTheSame(first: WizardState, second: WizardState): boolean {
-  const areFilesKnown = first.areOutputsReady && second.areOutputsReady
-  const isSameFile = areFilesKnown && first.view.valuesYaml === second.view.valuesYaml
-  return isSameFile && isSamePlainData(pickVisible(first), pickVisible(second))
+/** Retyping a proposed value or name changes nothing visible, but is noted as the user's decision. */
+function splitOffNotes({ config, view }: WizardState, undoGroup: string | undefined) {
+  const { aside, cluster } = config
+  // A button that only confirms an assumption is a step.
+  const visibleCluster = undoGroup === undefined ? cluster : { ...cluster, confirmed: [] }
+  return {
+    visible: { ...config, cluster: visibleCluster, overrides: view.effectiveValues, text: '', aside: [] },
+    notes: [aside, cluster.confirmed ?? []],
+  }
 }
-
-const pickVisible = ({ config, view }: WizardState) => ({
-  ...config,
-  overrides: view.effectiveValues,
-  text: '',
-  aside: [],
-})
 
 // The casts are safe, because a config is plain JSON.
 const isSamePlainData = (first: object, second: object): boolean => isSameJson(first as Json, second as Json)
