@@ -4,8 +4,8 @@
 /** Matches `#view=2.abc`, and `#view%3D2.abc` because some programs encode the `=`. */
 const legacyViewHashPattern = /^#view(?:=|%3D)(?<link>.*)$/is
 
-/** Matches the format version and the dot with which a share link starts, as in `2.abc`. */
-const linkPrefixPattern = /^\d+\./
+/** Matches the format version and the dot with which a share link starts, as in `2.abc` or `2%2Eabc`. */
+const linkPrefixPattern = /^\d+(?:\.|%2E)/i
 
 /**
  * Earlier versions had a read-only view at `#view=2.abc`. Returns the link in such a hash (`2.abc`, not

@@ -1,3 +1,4 @@
+import { strFromU8 } from 'fflate'
 import type * as z from 'zod/mini'
 import { t } from '../../../i18n/index.ts'
 import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
@@ -72,6 +73,26 @@ export function decodeLink(
       'too-long',
       t`The link is longer than ${linkLimits.fragment} characters, so it was not opened.`,
     )
+  const link = decodeFragment(fragment, base, offeredMinors)
+  // Codec 1 has no checksum, so a link that can be read is never touched.
+  if (link.ok) return link
+  const repairedFragment = undoChatDamage(fragment)
+  if (repairedFragment === fragment || !/^\d+(?:\.|%2E)/i.test(fragment)) return link
+  const repairedLink = decodeFragment(repairedFragment, base, offeredMinors)
+  return repairedLink.ok || link.problem === 'not-a-link' ? repairedLink : link
+}
+
+/** Chat programs percent-encode a link, wrap it, and take the punctuation after it for a part of it. */
+function undoChatDamage(fragment: string): string {
+  // Unlike `decodeURIComponent`, this does not fail on an escape that was cut off.
+  const decodedFragment = fragment.replaceAll(/(?:%[\da-f]{2})+/gi, (escapes) =>
+    strFromU8(Uint8Array.from(escapes.slice(1).split('%'), (digits) => Number.parseInt(digits, 16))),
+  )
+  // The lookbehind keeps the search linear, and the dot after the version.
+  return decodedFragment.replaceAll(/\s/g, '').replace(/(?<=[\w-])(?<!^\d{1,9})[^\w-]+$/, '')
+}
+
+function decodeFragment(fragment: string, base: LinkBase, offeredMinors: readonly string[]): DecodedLink {
   const { version, payload = '' } = fragmentPattern.exec(fragment)?.groups ?? {}
   if (version === undefined) return createFailure('not-a-link', t`This address contains no configuration.`)
   const codec = linkCodecs.find((candidate) => candidate.version === version)

@@ -48,6 +48,17 @@ describe.each(frozen)('links of codec $codec', ({ codec, lines, hash }) => {
 
   test('are unchanged', () => expect(sha256(texts.slice(0, lines).join('\n'))).toBe(hash))
 
+  test.each([
+    { damage: 'a full stop', apply: (link: string) => `${link}.` },
+    { damage: 'a bracket and an encoded quote', apply: (link: string) => `${link})%E2%80%9D%` },
+    { damage: 'wrapping', apply: (link: string) => link.replace(/(.{4})(.{4})/, '$1%20$2\r\n ') },
+    { damage: 'an encoded dot', apply: (link: string) => link.replace('.', '%2e') },
+  ])('survive $damage, unless they are cut off', ({ apply }) => {
+    const fragment = links[0]?.fragment ?? ''
+    expect(decodeLink(apply(fragment), defaultConfig)).toEqual(decodeLink(fragment, defaultConfig))
+    expect(decodeLink(apply(fragment.slice(0, -6)), defaultConfig)).toMatchObject({ problem: 'damaged' })
+  })
+
   test('cover at least 17 chart versions', () =>
     expect(new Set(links.map(({ meaning }) => meaning.chart)).size).toBeGreaterThanOrEqual(17))
 
