@@ -9,6 +9,7 @@ import {
   type Config,
 } from '../core/index.ts'
 import { t } from '../i18n/index.ts'
+import { wizardStepOutlines } from '../wizard/steps/index.ts'
 import { withDetectedPreset } from '../wizard/steps/start/detect-preset.ts'
 import { loadBuiltInOrPackagedChart } from './base/loading/chart-version.ts'
 import { isSameConfig } from './base/text/describe-config.ts'
@@ -16,8 +17,10 @@ import { listRecentDrafts } from './base/state/drafts.ts'
 import { type Notice, notify } from './base/state/notices.ts'
 import { chartPackageMessages } from './base/loading/offered-charts.ts'
 import { openOutputTab } from './base/state/output-view.ts'
+import { continueWithConfig } from './base/routing/leave-link.ts'
 import { setReceivedLink, findUneditedLink } from './base/routing/received-link.ts'
 import {
+  readRequestedView,
   readSavedHistoryEntry,
   type LinkDestination,
   replaceUrlFragment,
@@ -44,7 +47,7 @@ interface ConfigWithNotice {
 
 /**
  * Shows the configuration of a link, or reports why it cannot be decoded. The user's work stays in its draft,
- * and Undo returns to it.
+ * and Undo or a notice returns to it.
  */
 export async function openLink(fragment: string): Promise<void> {
   await loadChartList()
@@ -66,6 +69,8 @@ export async function openLink(fragment: string): Promise<void> {
   const { undoStack } = getWizardState()
   const userConfig = findUserConfig()
   const userDraftOfSameRelease = findUserDraftOfSameRelease(config, userConfig)
+  // After two links in a row, the work is still the one that the first has replaced.
+  const wayBack = userConfig ? buildWayBack(userConfig) : findUneditedLink(getWizardState().config)?.wayBack
   saveDraftAndStartNew()
   setReceivedLink({
     fragment,
@@ -73,6 +78,7 @@ export async function openLink(fragment: string): Promise<void> {
     userDraftOfSameRelease,
     senderMessage: senderNote,
     notice,
+    wayBack: wayBack ?? null,
     isIncomplete: omittedContent !== undefined,
   })
   await initialiseState(config, {
@@ -80,6 +86,22 @@ export async function openLink(fragment: string): Promise<void> {
     redoStack: [],
   })
   showLinkedView(fragment, link.place, senderNote)
+}
+
+function buildWayBack(userConfig: Config): Notice {
+  function returnToWork(): void {
+    // Edits to the link stay in a draft of their own.
+    saveDraftAndStartNew()
+    const view = readRequestedView()
+    const isOnStep = wizardStepOutlines.some(({ id }) => id === view)
+    continueWithConfig(userConfig, { stepId: isOnStep ? view : 'start' })
+  }
+  return {
+    tone: 'info',
+    text: t`The link replaced your work.`,
+    action: { title: t`Back to my work`, onClick: returnToWork },
+    shouldStayUntilDismissed: true,
+  }
 }
 
 /** Removes the fragment from the URL, which leads to the first step. */

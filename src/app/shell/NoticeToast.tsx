@@ -1,6 +1,8 @@
 import { useEffect, useRef } from 'react'
 import { Button, IconButton } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
+import { setReceivedLink, useReceivedLink } from '../base/routing/received-link.ts'
+import { useView } from '../base/routing/route.ts'
 import { dismissNotice, isPersistentNotice, useNotice, type Notice } from '../base/state/notices.ts'
 import { getWizardState, subscribe } from '../base/state/store.ts'
 import { messages } from './messages.ts'
@@ -24,12 +26,26 @@ export function NoticeToast(): React.JSX.Element {
   }, [notice])
   return (
     <output ref={toastRef} className={styles['said']} data-tone={notice?.tone}>
-      {notice && <NoticeContent notice={notice} />}
+      {notice ? <NoticeContent notice={notice} onDismiss={() => dismissNotice(notice)} /> : <WayBackNotice />}
     </output>
   )
 }
 
-function NoticeContent({ notice }: { readonly notice: Notice }): React.JSX.Element {
+/** Lasts as long as the page shows the link or a copy of it, whatever other notices come and go. */
+function WayBackNotice(): React.JSX.Element | null {
+  const link = useReceivedLink()
+  const isOnSummary = useView([]) === 'shared'
+  const isKeepMineShown = isOnSummary && link?.userDraftOfSameRelease
+  if (!link?.wayBack || isKeepMineShown) return null
+  return <NoticeContent notice={link.wayBack} onDismiss={() => setReceivedLink({ ...link, wayBack: null })} />
+}
+
+interface NoticeContentProps {
+  readonly notice: Notice
+  readonly onDismiss: () => void
+}
+
+function NoticeContent({ notice, onDismiss }: NoticeContentProps): React.JSX.Element {
   const { tone, text, highlightedText = '', action } = notice
   // Only the first occurrence of the highlighted text is bold.
   const [textBeforeHighlight = '', ...laterParts] =
@@ -47,7 +63,7 @@ function NoticeContent({ notice }: { readonly notice: Notice }): React.JSX.Eleme
         <Button
           variant="link"
           onClick={() => {
-            dismissNotice(notice)
+            onDismiss()
             action.onClick()
           }}
         >
@@ -55,7 +71,7 @@ function NoticeContent({ notice }: { readonly notice: Notice }): React.JSX.Eleme
         </Button>
       )}
       {isPersistentNotice(notice) && (
-        <IconButton icon="close" label={messages.dismiss()} onClick={() => dismissNotice(notice)} />
+        <IconButton icon="close" label={messages.dismiss()} onClick={onDismiss} />
       )}
     </>
   )

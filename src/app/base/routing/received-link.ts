@@ -22,6 +22,8 @@ export interface ReceivedLink {
   readonly isIncomplete: boolean
   /** A notice about the parts that could not be restored; null if there are none. */
   readonly notice: Notice | null
+  /** Offers the edited work that the link has replaced; null if there is none, or once it is dismissed. */
+  readonly wayBack: Notice | null
 }
 
 const useLinkStore = create<{ readonly link: ReceivedLink | null }>()(() => ({ link: null }))

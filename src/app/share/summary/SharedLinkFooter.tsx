@@ -1,11 +1,8 @@
 import { Button } from '../../../ui/Button.tsx'
 import { fillSecretPlaceholdersInConfig } from '../../../wizard/summary/keep-secrets.ts'
-import { reportLoadFailure } from '../../base/loading/load-failure.ts'
-import { setReceivedLink } from '../../base/routing/received-link.ts'
-import { navigate } from '../../base/routing/route.ts'
-import { initialiseState } from '../../base/state/dispatch.ts'
+import { continueWithConfig } from '../../base/routing/leave-link.ts'
 import { useIsNarrowScreen } from '../../base/state/output-view.ts'
-import { getWizardState, loadRulesAndTemplates } from '../../base/state/store.ts'
+import { getWizardState } from '../../base/state/store.ts'
 import { messages } from './messages.ts'
 import type { Config } from '../../../core/index.ts'
 
@@ -43,23 +40,4 @@ export function KeepMyDraftButton({ userDraft }: DraftProps): React.JSX.Element 
       {messages.keepDraftButton()}
     </Button>
   )
-}
-
-/**
- * Leaves the summary for a step, with the chosen config as the user's work. Undo returns to the config of the
- * link.
- */
-function continueWithConfig(chosenConfig: Config, { stepId }: { readonly stepId: string }): void {
-  const { config: linkConfig, undoStack } = getWizardState()
-  // The wizard never saves the config object of a link as a draft, and recognises that object by identity. We
-  // therefore continue with a copy, which does get saved.
-  const workingCopy = { ...chosenConfig }
-  initialiseState(workingCopy, { undoStack: [...undoStack, linkConfig], redoStack: [] })
-    .then(() => {
-      navigate(stepId)
-      setReceivedLink(null)
-      // The form is visible now, so its findings and outputs can be computed.
-      return loadRulesAndTemplates()
-    })
-    .catch(reportLoadFailure)
 }

@@ -105,6 +105,38 @@ test.each([
   expect(page.config().cluster.tool).toBe(tool)
 })
 
+test('"Back to my work" restores it with its password, and edits to the link stay a draft', async () => {
+  const page = await visitPage('high-availability')
+  const password = set('controlPlane.backingStore.database.external.dataSource', 'mysql://u:hunter2@db/d')
+  act(() => dispatchEdit({ edits: [password, set(replicas, 2)] }))
+  const ownValues = page.values()
+  paste(linkOf(shop(set(replicas, 4))))
+  await hasHeading(title)
+  paste(`${linkOf(shop(set(replicas, 5))).replace('.', '%2E')}).`)
+  await waitFor(() => expect(replicasIn(page)).toBe(5))
+  await page.step(/^High availability/)
+  act(() => dispatchEdit({ edits: [set(replicas, 7)] }))
+  await page.user.click(screen.getByRole('button', { name: 'Back to my work' }))
+  await waitFor(() => expect(page.values()).toBe(ownValues))
+  expect(screen.queryByRole('button', { name: 'Back to my work' })).toBeNull()
+  act(() => dispatchEdit({ edits: [set(replicas, 9)] }))
+  await waitFor(() => expect(new Set(draftReplicas())).toEqual(new Set([2, 7, 9])))
+})
+
+test('"Back to my work" is offered only for edited work, and not beside "Keep mine"', async () => {
+  const page = await visitPage()
+  const queryButton = () => screen.queryByRole('button', { name: 'Back to my work' })
+  paste(linkOf(shop(set(replicas, 5))))
+  await hasHeading(title)
+  expect(queryButton()).toBeNull()
+  act(() => dispatchEdit({ edits: [set(replicas, 2)] }))
+  paste(linkOf(shop(set(replicas, 3))))
+  await screen.findAllByRole('button', { name: 'Keep mine' })
+  expect(queryButton()).toBeNull()
+  await page.step(/^High availability/)
+  expect(queryButton()).not.toBeNull()
+})
+
 test("the reader's first edit makes a copy, and their own work stays in the drafts", async () => {
   const page = await visitPage('high-availability')
   act(() => dispatchEdit({ edits: [set(replicas, 2)] }))
