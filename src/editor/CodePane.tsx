@@ -1,4 +1,5 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+import { useCopyOfAll } from './copy-all.ts'
 import { type FoldRange, carryOverFolds, findVisibleLine } from './fold-ranges.ts'
 import {
   createEditor,
@@ -8,10 +9,12 @@ import {
   updateModelText,
 } from './create-editor.ts'
 import './editor.css'
+import { bindFindKey } from './find-key.ts'
 import { readFolds, setFolds } from './folding.ts'
+import { restorePlace, savePlace, showLineOnce } from './kept-place.ts'
 import { type LanguageService, registerLanguage } from './language-service.ts'
 import { monaco } from './monaco.ts'
-import { type LineRequest, showLine } from './show-line.ts'
+import type { LineRequest } from './show-line.ts'
 import { restoreFileFormat, stripBomAndCrlf } from './text.ts'
 
 export type { LineRequest } from './show-line.ts'
@@ -29,7 +32,7 @@ export interface EditorMarker {
 }
 
 export interface CodePaneProps {
-  /** Accessible name: `values.yaml`. */
+  /** Accessible name: `values.yaml`. The next editor with this name starts where the user left this one. */
   readonly label: string
   readonly text: string
   /** YAML by default. */
@@ -60,6 +63,8 @@ export interface CodePaneProps {
   readonly lineRequest?: LineRequest | null
   /** The callbacks for edits. Without them, the text is read-only. */
   readonly editCallbacks?: EditorCallbacks | undefined
+  /** Returns what a copy of the whole text gives, if that is not the text as shown. */
+  readonly getCopyOfAll?: (() => string) | undefined
   /** Provides completion and hover help. */
   readonly languageService?: LanguageService
 }
@@ -71,12 +76,19 @@ export interface CodePaneProps {
 export default function CodePane(props: CodePaneProps): React.JSX.Element {
   const { container, editor } = useMonacoEditor(props)
   useDisplayProps(editor, props)
+  useCopyOfAll(props, () => {
+    const selection = editor?.hasTextFocus() ? editor.getSelection() : null
+    return (selection && editor?.getModel()?.getValueInRange(selection)) ?? ''
+  })
   // By itself, Monaco would draw the first lines in a later frame.
   useEffect(() => editor?.render(), [editor])
   return (
     <div ref={container} translate="no" style={{ position: 'absolute', inset: 0 }} data-testid="code-pane" />
   )
 }
+
+const buildPlaceKey = ({ label, editCallbacks }: CodePaneProps): string =>
+  `${label} ${Boolean(editCallbacks)}`
 
 /** Creates the editor in `container`, keeps its text up to date, and reports what the user does in it. */
 function useMonacoEditor(props: CodePaneProps) {
@@ -85,6 +97,7 @@ function useMonacoEditor(props: CodePaneProps) {
   const isUpdating = useRef(false)
   const [editor, setEditor] = useState<Editor | null>(null)
   const canWrite = props.editCallbacks !== undefined
+  const placeKey = buildPlaceKey(props)
   const handleTyping = useEffectEvent((text: string) => {
     if (!isUpdating.current) props.editCallbacks?.onEdit(restoreFileFormat(text, props.text), true)
   })
@@ -99,6 +112,8 @@ function useMonacoEditor(props: CodePaneProps) {
   useLayoutEffect(() => {
     if (!container.current) return undefined
     const newEditor = createEditor(container.current, { label: props.label, canWrite })
+    restorePlace(newEditor, placeKey)
+    bindFindKey(newEditor)
     const model = newEditor.getModel()
     const isUserTyping = (): boolean => !isUpdating.current
     const unbind = canWrite
@@ -115,11 +130,12 @@ function useMonacoEditor(props: CodePaneProps) {
     })
     setEditor(newEditor)
     return () => {
+      savePlace(newEditor, placeKey)
       unbind?.()
       model?.dispose()
       newEditor.dispose()
     }
-  }, [props.label, canWrite])
+  }, [props.label, canWrite, placeKey])
 
   useEffect(() => {
     isUpdating.current = true
@@ -157,6 +173,7 @@ const problemsOwner = 'problems'
 /** Keeps the editor's syntax, underlines, position, line marks and theme in step with the props. */
 function useDisplayProps(editor: Editor | null, props: CodePaneProps): void {
   const { languageService, markers: findings = noMarkers, problemMarkers: problems = noMarkers } = props
+  const placeKey = buildPlaceKey(props)
   useEffect(() => showSyntax(editor, props.syntax ?? 'yaml'), [editor, props.syntax])
   useEffect(() => showMarkers(editor, findingsOwner, findings), [editor, findings])
   useEffect(() => showMarkers(editor, problemsOwner, problems), [editor, problems])
@@ -165,8 +182,8 @@ function useDisplayProps(editor: Editor | null, props: CodePaneProps): void {
     [editor, languageService],
   )
   useEffect(() => {
-    if (editor && props.lineRequest) showLine(editor, props.lineRequest, props.autoFoldPattern)
-  }, [editor, props.lineRequest, props.autoFoldPattern])
+    if (editor) showLineOnce(editor, placeKey, props.lineRequest ?? null, props.autoFoldPattern)
+  }, [editor, placeKey, props.lineRequest, props.autoFoldPattern])
   useEffect(() => markLines(editor, highlightStyle, props.highlightedLines), [editor, props.highlightedLines])
   useEffect(
     () => markLines(editor, removedBelowStyle, props.linesAboveRemovals),

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { t } from '../i18n/index.ts'
 import { updateModelText, createYamlModel } from './create-editor.ts'
 import './editor.css'
+import { bindFindKey } from './find-key.ts'
 import { editorFont, monaco } from './monaco.ts'
 import { stripBomAndCrlf } from './text.ts'
 
@@ -53,6 +54,7 @@ function createDiffEditor(container: HTMLElement, label: string): DiffEditorHand
   const editor = monaco.editor.createDiffEditor(container, diffEditorOptions)
   keepAccessibleName(editor.getOriginalEditor(), t`${label} before. Read only.`)
   keepAccessibleName(editor.getModifiedEditor(), t`${label} after. Read only.`)
+  bindFindKey(editor.getModifiedEditor())
   let currentComparison: Comparison | null = null
   return {
     show(comparisonKey, { before, after }) {

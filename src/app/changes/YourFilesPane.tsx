@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { isInSecretsFolder } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
+import { useKeptScroll } from '../../ui/keep-scroll.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { useRegisterTabText } from '../output/CopyAndDownloadButtons.tsx'
 import { FileDiffs, ManualEditInstructions } from '../base/components/FileDiffs.tsx'
@@ -15,6 +16,7 @@ import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 export default function YourFilesPane(): React.JSX.Element {
   const fileChange = useUserFileChangePlan()
   useCopyAndDownloadButtons(fileChange?.patches ?? [], offersFileFirst(fileChange))
+  const keepScroll = useKeptScroll('your-files')
   const isStillComputing = fileChange === undefined
   if (isStillComputing) return busyPlaceholder
   const areFilesOpen = fileChange !== null
@@ -27,7 +29,7 @@ export default function YourFilesPane(): React.JSX.Element {
   if (fileChange.files.length === 0) return <p className={styles['empty']}>{explainEmptyDiff(fileChange)}</p>
   return (
     <div className={styles['files']}>
-      <div>
+      <div ref={keepScroll}>
         <FileDiffs files={fileChange.files} />
       </div>
       <p>{describeResult(fileChange)}</p>

@@ -1,4 +1,5 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
+import { create } from 'zustand'
 import { findAutoFoldRanges, findVisibleLine } from '../../editor/fold-ranges.ts'
 import { stripBomAndCrlf } from '../../editor/text.ts'
 import { t } from '../../i18n/index.ts'
@@ -13,18 +14,23 @@ interface FoldedTextProps extends PlainTextProps {
   readonly autoFoldPattern?: RegExp | undefined
 }
 
+// This state lasts while another tab is selected.
+const useUnfoldedBlockNames = create<readonly string[]>()(() => [])
+const lastRequestsByLabel = new Map<string, PlainTextProps['lineRequest']>()
+
 export function FoldedText({ autoFoldPattern, ...props }: FoldedTextProps): React.JSX.Element {
-  const [unfoldedBlockNames, setUnfoldedBlockNames] = useState<readonly string[]>([])
+  const unfoldedBlockNames = useUnfoldedBlockNames()
   const text = stripBomAndCrlf(props.text)
   const foldableBlocks = findAutoFoldRanges(text, autoFoldPattern)
   const foldedBlocks = foldableBlocks.filter(({ name }) => !unfoldedBlockNames.includes(name))
   const { visibleText, visibleLineNumbers, toRowNumber } = foldText(text, foldedBlocks)
-  const rowRequest = useRowRequest(props.lineRequest, toRowNumber)
-  if (foldableBlocks.length === 0) return <PlainText {...props} />
+  const rowRequest = useRowRequest(props, toRowNumber)
+  if (foldableBlocks.length === 0) return <PlainText {...props} lineRequest={rowRequest} />
 
   function toggleBlock(blockName: string): void {
     const otherNames = unfoldedBlockNames.filter((name) => name !== blockName)
-    setUnfoldedBlockNames(unfoldedBlockNames.includes(blockName) ? otherNames : [...otherNames, blockName])
+    const names = unfoldedBlockNames.includes(blockName) ? otherNames : [...otherNames, blockName]
+    useUnfoldedBlockNames.setState(names, /* replace */ true)
   }
 
   /** Only the first row of a block has a button. */
@@ -76,18 +82,20 @@ function foldText(text: string, foldedBlocks: ReturnType<typeof findAutoFoldRang
 /**
  * Converts a request to scroll to a line into a request to scroll to its row. The result stays the same
  * object until `lineRequest` changes. Each new object makes the text scroll, and that must not happen when
- * the user unfolds a block.
+ * the user unfolds a block, or returns to the tab.
  */
 function useRowRequest(
-  lineRequest: PlainTextProps['lineRequest'],
+  { label, lineRequest }: PlainTextProps,
   toRowNumber: (lineNumber: number) => number,
 ): PlainTextProps['lineRequest'] {
   function convertRequest() {
-    const rowRequest = lineRequest ? { ...lineRequest, line: toRowNumber(lineRequest.line) } : null
+    const isNew = lineRequest && lineRequest !== lastRequestsByLabel.get(label)
+    const rowRequest = isNew ? { ...lineRequest, line: toRowNumber(lineRequest.line) } : null
     return { lineRequest, rowRequest }
   }
   const [lastConversion, setLastConversion] = useState(convertRequest)
   // If state is set during rendering, React renders again at once, before anything is shown.
   if (lastConversion.lineRequest !== lineRequest) setLastConversion(convertRequest())
+  useEffect(() => void lastRequestsByLabel.set(label, lineRequest), [label, lineRequest])
   return lastConversion.rowRequest
 }

@@ -1,5 +1,7 @@
-import { useEffect, useRef } from 'react'
+import { useEffect, useImperativeHandle, useRef } from 'react'
 import type { CodePaneProps, EditorMarker, LineRequest } from '../../editor/CodePane.tsx'
+import { useCopyOfAll } from '../../editor/copy-all.ts'
+import { useKeptScroll } from '../../ui/keep-scroll.ts'
 import { PlainLine, splitLines, type UnderlineSeverity } from './PlainLine.tsx'
 import styles from './PlainText.module.css'
 
@@ -8,7 +10,7 @@ import styles from './PlainText.module.css'
 
 export interface PlainTextProps extends Pick<
   CodePaneProps,
-  'marginBarLines' | 'linesAboveRemovals' | 'lineNumbers' | 'onCursorMove'
+  'marginBarLines' | 'linesAboveRemovals' | 'lineNumbers' | 'onCursorMove' | 'getCopyOfAll'
 > {
   readonly label: string
   readonly text: string
@@ -29,6 +31,9 @@ const scrollMarginLines = 2
 export function PlainText(props: PlainTextProps): React.JSX.Element {
   const { label, text, lineNumbers: customLineNumbers, lineRequest } = props
   const frameRef = useRef<HTMLElement>(null)
+  // The frame needs two refs.
+  useImperativeHandle(useKeptScroll(label), () => frameRef.current as HTMLElement, [])
+  useCopyOfAll(props, () => String(getSelection()))
   useEffect(() => {
     if (frameRef.current && lineRequest) scrollToLine(frameRef.current, lineRequest)
   }, [lineRequest])

@@ -74,16 +74,23 @@ export function TextPane({
   )
 }
 
+/** From then on, a tab opens with its editor, instead of showing plain text at another place first. */
+let hasLoadingBegun = false
+
 /**
  * Becomes true when the rules have loaded and the browser is idle, because loading the editor earlier would
  * delay the findings. Both waits have a time limit. On a narrow screen, it stays false.
  */
 function useShouldLoadEditor(): boolean {
-  const [shouldLoad, setShouldLoad] = useState(false)
+  const [shouldLoad, setShouldLoad] = useState(() => hasLoadingBegun && !isNarrowScreen())
   const areRulesLoaded = useWizard((state) => state.areOutputsReady)
   useEffect(() => {
     if (isNarrowScreen()) return undefined
-    const loadWhenIdle = (): void => runWhenIdle(() => setShouldLoad(true))
+    const loadWhenIdle = (): void =>
+      runWhenIdle(() => {
+        hasLoadingBegun = true
+        setShouldLoad(true)
+      })
     const timer = setTimeout(loadWhenIdle, areRulesLoaded ? 0 : maxRulesWaitMs)
     return () => clearTimeout(timer)
   }, [areRulesLoaded])

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { formatPath, getAtPath, isSameJson, isPathPrefix, type Path, type Config } from '../../core/index.ts'
 import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { findFormLocations } from '../../wizard/steps/field-index.ts'
-import { readValidView, useView } from '../base/routing/route.ts'
+import { readValidView, subscribeToNavigation, useView } from '../base/routing/route.ts'
 import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { notify } from '../base/state/notices.ts'
 import {
@@ -26,7 +26,6 @@ import {
 } from './editor-highlight.ts'
 import {
   getCurrentHighlight,
-  preventFocusOnNextMount,
   scrollToHighlightAgain,
   setHighlightForView,
   useCurrentHighlight,
@@ -45,6 +44,7 @@ import { useValuesFileScrollRequest } from '../base/routing/reveal-in-output.ts'
 /** This state is outside React, because it must last while another output tab is selected. */
 interface FollowerState {
   hasSubscribed: boolean
+  followedViewId: string | null
   /** Whether the next change of the config comes from typing in the editor. */
   isNextChangeTyped: boolean
   /**
@@ -56,6 +56,7 @@ interface FollowerState {
 
 const follower: FollowerState = {
   hasSubscribed: false,
+  followedViewId: null,
   isNextChangeTyped: false,
   handledScrollRequest: null,
 }
@@ -78,7 +79,9 @@ export function useEditorHighlight(): EditorHighlight {
   const scrollRequest = useValuesFileScrollRequest()
   useEffect(subscribeOnce, [])
   useEffect(() => {
-    if (areOutputsReady) followOpenedView(viewId)
+    // A return to the tab opens no view, and leaves the editor where it was.
+    if (areOutputsReady && viewId !== follower.followedViewId) followOpenedView(viewId)
+    follower.followedViewId = areOutputsReady ? viewId : null
   }, [viewId, areOutputsReady])
   useEffect(() => {
     if (!scrollRequest || scrollRequest === follower.handledScrollRequest) return
@@ -86,10 +89,6 @@ export function useEditorHighlight(): EditorHighlight {
     const highlight = buildLinkTargetHighlight(scrollRequest.target)
     if (highlight) setHighlight(highlight)
   }, [scrollRequest])
-  useEffect(() => {
-    // React calls the returned function when the editor is unmounted.
-    return preventFocusOnNextMount
-  }, [])
   return useCurrentHighlight()
 }
 
@@ -101,7 +100,7 @@ export function markNextChangeAsTyped(): void {
   follower.isNextChangeTyped = true
 }
 
-/** Subscribes to changes of the config and to the user's choice of a field. The subscriptions never end. */
+/** Subscribes to changes of the config, the view and the focused field. The subscriptions never end. */
 function subscribeOnce(): void {
   if (follower.hasSubscribed) return
   follower.hasSubscribed = true
@@ -110,6 +109,10 @@ function subscribeOnce(): void {
     const oldState = lastState
     lastState = newState
     if (newState.config !== oldState.config) followConfigChange(oldState, newState)
+  })
+  subscribeToNavigation(() => {
+    // The user may open another view and return, all while the tab is hidden.
+    if (readOpenViewId() !== follower.followedViewId) follower.followedViewId = null
   })
   subscribeToUserFieldFocus((path) => setHighlight(buildSettingHighlight(path)))
 }

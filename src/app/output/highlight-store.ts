@@ -4,8 +4,8 @@ import { type EditorHighlight, emptyEditorHighlight } from './editor-highlight.t
 // Holds the lines that the values editor highlights. The store is outside React, because it must last while
 // another output tab is selected.
 //
-// A highlight may have a `lineRequest`, which asks the editor to scroll to a line. The editor carries out the
-// request when it is mounted, and whenever the request is a new object. There are two kinds of requests:
+// A highlight may have a `lineRequest`, which asks the editor to scroll to a line. The editor carries out
+// each request object once. There are two kinds of requests:
 // - With a `scrollOnlyAlignment`, such as `middle`, the editor only scrolls.
 // - Without one, the editor also takes the keyboard focus.
 
@@ -31,24 +31,10 @@ export function wasHighlightSetForView(viewId: string): boolean {
   return viewId === viewIdOfHighlight
 }
 
-/**
- * Makes the editor scroll to the highlight. The editor could not do that while it was hidden behind another
- * tab, or behind the form on a phone.
- */
+/** Makes the editor scroll to the highlight, which it could not do behind the form on a phone. */
 export function scrollToHighlightAgain(): void {
   const { lineRequest } = getCurrentHighlight()
   if (!lineRequest) return
   const renewedRequest = { ...lineRequest }
   useHighlightStore.setState({ lineRequest: renewedRequest })
-}
-
-/**
- * Turns the current request into one that only scrolls. Otherwise the editor would take the keyboard focus
- * when it is mounted again.
- */
-export function preventFocusOnNextMount(): void {
-  const { lineRequest } = getCurrentHighlight()
-  if (!lineRequest) return
-  const scrollOnlyAlignment = lineRequest.scrollOnlyAlignment ?? 'middle'
-  useHighlightStore.setState({ lineRequest: { ...lineRequest, scrollOnlyAlignment } })
 }

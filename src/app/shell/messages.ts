@@ -91,7 +91,7 @@ export const shortcutMessages = {
     ['F1', t`In a field: show its long help`],
     [t`Ctrl M`, t`In the editor: toggle whether Tab leaves the editor or inserts a tab`],
     ['F8', t`In the editor: next finding`],
-    [t`Ctrl F`, t`In the editor: find`],
+    [t`Ctrl F`, t`In the output: find`],
     ['↑ ↓ ← →', t`In the settings tree: move, expand and collapse; Enter opens the setting`],
     ['← →', t`On tabs: previous and next tab. On the divider: resize the output`],
     ['Alt ← →', t`Back and forward through the steps you visited (browser history)`],

@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { memoizeRecent } from '../../../core/index.ts'
 import type { LineRequest } from '../../../editor/CodePane.tsx'
 import { TextPane } from '../TextPane.tsx'
 import { messages } from '../messages.ts'
@@ -26,6 +27,8 @@ interface ManifestLinesProps {
   readonly findings: readonly FindingAtLine[]
   /** Whether lines that come only from the chart are folded. */
   readonly shouldFold: boolean
+  /** The text as shown has a decoded Secret, which Kubernetes would reject. */
+  readonly getCopyOfAll: (() => string) | undefined
   /**
    * What the user is looking at. Its `kind` is one of these:
    * - `change`: lines that the last edit has changed.
@@ -86,6 +89,7 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
         highlightedLines={highlightedRows}
         lineRequest={scrollRequest}
         onCursorMove={handleCursorMove}
+        getCopyOfAll={props.getCopyOfAll}
       />
       <ManifestPanel footer={props.panelFooter}>
         <CurrentRowPanel
@@ -123,14 +127,19 @@ function usePositionRows(
   )
   const hasCurrentLine = !areRowsOutdated && currentLine !== undefined
   const rowNumber = hasCurrentLine ? toRowNumbers(rows, [currentLine])[0] : undefined
-  const scrollRequest = useMemo((): LineRequest | null => {
-    if (rowNumber === undefined || position.kind === 'cursor') return null
-    // With `scrollOnlyAlignment`, the editor scrolls to the row without selecting it or taking the focus.
-    return { line: rowNumber, scrollOnlyAlignment: position.kind === 'line' ? 'top' : 'middle' }
-  }, [rowNumber, position])
+  const scrollRequest = buildScrollRequest(rowNumber, position)
   const currentRow = rowNumber === undefined ? undefined : rows[rowNumber - 1]
   return { highlightedRows, currentRow, scrollRequest }
 }
+
+/** A new request would scroll again, so the cache lasts while another tab is selected. */
+const buildScrollRequest = memoizeRecent(
+  (rowNumber: number | undefined, position: ManifestPosition): LineRequest | null => {
+    if (rowNumber === undefined || position.kind === 'cursor') return null
+    // With `scrollOnlyAlignment`, the editor scrolls to the row without selecting it or taking the focus.
+    return { line: rowNumber, scrollOnlyAlignment: position.kind === 'line' ? 'top' : 'middle' }
+  },
+)
 
 /** Returns the numbers of the lines that a row hides, which are none unless it is a fold. */
 function listLinesInFold(row: ManifestEditorRow): readonly number[] {

@@ -1,5 +1,11 @@
-import { useMemo, useState } from 'react'
-import { dumpManifests, type DerivedView, isBeyondOurEngine } from '../../../core/index.ts'
+import { useMemo } from 'react'
+import {
+  dumpManifests,
+  type DerivedView,
+  isBeyondOurEngine,
+  type Manifest,
+  memoizeRecent,
+} from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { SegmentedControl } from '../../../ui/SegmentedControl.tsx'
 import { runKeepingFocus } from '../../base/components/keep-focus.ts'
@@ -18,7 +24,13 @@ import { messages } from '../messages.ts'
 import { useShownMemberState } from '../../base/state/shown-cluster.ts'
 import { FleetMemberSelect } from '../../base/components/ClusterChoice.tsx'
 import { type ExplanationState, useExplanation } from './use-explanation.ts'
-import { findPositionLines, useManifestPosition } from './use-manifest-position.ts'
+import {
+  findPositionLines,
+  setViewMode,
+  useManifestPosition,
+  useViewMode,
+  type ViewMode,
+} from './use-manifest-position.ts'
 
 // The output tab "Manifests". It shows the Kubernetes objects that Helm would create, in a read-only editor.
 // The tab opens at the control plane, and scrolls along as the user works in the form.
@@ -28,23 +40,20 @@ import { findPositionLines, useManifestPosition } from './use-manifest-position.
 // - The `position` is the place that the tab points at: a change, a setting, a line to scroll to, or the line
 //   that the user has clicked. `positionLines` has the line numbers of that place.
 
-/** The tab shows an outline of the objects, all their lines, or only the lines from the user's values. */
-type ViewMode = 'objects' | 'all' | 'yours'
-
 export default function ManifestsPane(): React.JSX.Element {
   // If the config describes several virtual clusters, the first one is shown until the user selects another.
   const view = useShownMemberState('first-member', (state) => state.view)
   const { objects, objectsBeforeEdit, changes } = useObjectsAndChanges(view)
   const explanationState = useExplanation(objects)
   const findings = useFindingsAtLines(view, explanationState)
-  const [position, setPosition] = useManifestPosition(objects, changes)
+  const [position, setPosition] = useManifestPosition(view.manifests, objects, changes)
   const positionLines = useMemo(
     () => findPositionLines(position, changes, explanationState.currentExplanation),
     [position, changes, explanationState.currentExplanation],
   )
-  const [viewMode, setViewMode] = useState<ViewMode>('all')
+  const viewMode = useViewMode()
   const areOutputsReady = useWizard((state) => state.areOutputsReady)
-  useCopyableManifests(view)
+  const getYaml = useCopyableManifests(view)
   if (!areOutputsReady && objects.length === 0) return busyPlaceholder
   if (view.helmRejections.length > 0) return <RejectionNotice helmRejections={view.helmRejections} />
 
@@ -90,6 +99,7 @@ export default function ManifestsPane(): React.JSX.Element {
             explanationState={explanationState}
             findings={findings}
             shouldFold={viewMode === 'yours'}
+            getCopyOfAll={viewMode === 'all' && getYaml ? getYaml : undefined}
             position={position}
             positionLines={positionLines}
             onPositionChange={setPosition}
@@ -117,17 +127,20 @@ interface ObjectsAndChanges {
 /** Lists the rendered objects, and compares them with those before the last edit. */
 function useObjectsAndChanges({ manifests }: DerivedView): ObjectsAndChanges {
   const manifestsBeforeEdit = useShownMemberState('first-member', (state) => state.viewBeforeEdit?.manifests)
-  const objects = useMemo(() => listDisplayedManifests(manifests), [manifests])
-  const objectsBeforeEdit = useMemo(
-    () => listDisplayedManifests(manifestsBeforeEdit ?? []),
-    [manifestsBeforeEdit],
-  )
-  const changes = useMemo(
-    () => (objectsBeforeEdit.length > 0 ? findManifestChanges(objectsBeforeEdit, objects) : []),
-    [objectsBeforeEdit, objects],
-  )
-  return { objects, objectsBeforeEdit, changes }
+  return compareObjects(manifests, manifestsBeforeEdit ?? [])
 }
+
+// The caches are outside React, because the place in the tab is valid only for the same objects.
+const listObjects = memoizeRecent(listDisplayedManifests, 2)
+
+const compareObjects = memoizeRecent(
+  (manifests: readonly Manifest[], manifestsBeforeEdit: readonly Manifest[]): ObjectsAndChanges => {
+    const objectsBeforeEdit = listObjects(manifestsBeforeEdit)
+    const objects = listObjects(manifests)
+    const changes = objectsBeforeEdit.length > 0 ? findManifestChanges(objectsBeforeEdit, objects) : []
+    return { objects, objectsBeforeEdit, changes }
+  },
+)
 
 /**
  * Assigns the findings to lines of the manifests. The explanation covers the user's own values first, and the
@@ -144,12 +157,13 @@ function useFindingsAtLines(
 }
 
 /** Offers the YAML of the manifests for copying, if there are any. */
-function useCopyableManifests({ manifests }: DerivedView): void {
+function useCopyableManifests({ manifests }: DerivedView): (() => string) | null {
   const getYaml = useMemo(() => {
     if (manifests.length === 0) return null
     return () => dumpManifests(manifests)
   }, [manifests])
   useRegisterTabText(getYaml)
+  return getYaml
 }
 
 function findObjectAtLine(

@@ -1,6 +1,7 @@
 import { Fragment } from 'react'
 import { getAtPath, groupItems, asList, listHostPermissions } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
+import { useKeptScroll } from '../../../ui/keep-scroll.ts'
 import { useWizard } from '../../base/state/store.ts'
 import { describePermissions } from '../../base/text/permission-words.ts'
 import { FindingTitle, formatOriginTitle } from './OriginPanel.tsx'
@@ -35,12 +36,13 @@ const noEditEffects: EditEffects = { addedIds: [], changedIds: [], removedObject
 export function ObjectOutline(props: OutlineProps): React.JSX.Element {
   const { objects, objectsBeforeEdit } = props
   const warning = useRenderingWarning()
+  const keepScroll = useKeptScroll('outline')
   const hasBeenEdited = objectsBeforeEdit.length > 0
   const editEffects = hasBeenEdited ? compareObjects(objectsBeforeEdit, objects) : noEditEffects
   const sortedObjects = sortAndAddGroupTitles(objects)
   const objectsByGroupTitle = groupItems(sortedObjects, (object) => object.groupTitle)
   return (
-    <div className={styles['outline']}>
+    <div ref={keepScroll} className={styles['outline']}>
       {warning && <p>{warning}</p>}
       {hasBeenEdited && <EditSummary {...editEffects} />}
       {[...objectsByGroupTitle].map(([groupTitle, objectsInGroup]) => (

@@ -1,4 +1,5 @@
-import { useMemo, useState } from 'react'
+import { useMemo } from 'react'
+import { create } from 'zustand'
 import type { FindingAtLine, ManifestExplanation } from './explain-lines.ts'
 import { listRowsWithFolds, listRowsWithoutFolds, type ManifestEditorRow } from './fold-lines.ts'
 import type { DisplayedManifest } from './manifest-objects.ts'
@@ -30,6 +31,8 @@ interface UnfoldedLines {
   readonly lineNumbers: ReadonlySet<number>
 }
 
+const useUnfoldedLines = create<UnfoldedLines>()(() => ({ objects: [], lineNumbers: new Set() }))
+
 /**
  * Returns the rows of the editor, and a function that unfolds lines. Folding needs to know where each line
  * comes from, so after an edit, folded rows show the old text until `lastExplanation` is updated.
@@ -41,7 +44,7 @@ export function useEditorRows({
   temporarilyUnfoldedLines,
   findings,
 }: EditorRowsInput): EditorRows {
-  const [unfoldedLines, setUnfoldedLines] = useState<UnfoldedLines>({ objects, lineNumbers: new Set() })
+  const unfoldedLines = useUnfoldedLines()
   const rowsWithoutFolds = useMemo(() => listRowsWithoutFolds(objects), [objects])
   const rows = useMemo(() => {
     if (!shouldFold || !lastExplanation) return rowsWithoutFolds
@@ -56,7 +59,7 @@ export function useEditorRows({
 
   function unfoldLines(lineNumbers: readonly number[]): void {
     const earlierLineNumbers = readValidLineNumbers(unfoldedLines, objects)
-    setUnfoldedLines({ objects, lineNumbers: new Set([...earlierLineNumbers, ...lineNumbers]) })
+    useUnfoldedLines.setState({ objects, lineNumbers: new Set([...earlierLineNumbers, ...lineNumbers]) })
   }
   return { rows, unfoldLines }
 }

@@ -1,4 +1,5 @@
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
+import { create } from 'zustand'
 import {
   listYamlLinePaths,
   type SettingTrace,
@@ -40,10 +41,16 @@ export interface ExplanationState {
   readonly areValuesTooLarge: boolean
 }
 
+/** It lasts while another tab is selected, because the folds depend on it. */
+const useLastResult = create<TracingResult | null>()(() => null)
+const setLastResult = (result: TracingResult): void => useLastResult.setState(result, /* replace */ true)
+
 /** Traces the objects again whenever they change, as long as the calling component is mounted. */
 export function useExplanation(objects: readonly DisplayedManifest[]): ExplanationState {
-  const [lastResult, setLastResult] = useState<TracingResult | null>(null)
+  const lastResult = useLastResult()
   useEffect(() => {
+    const result = useLastResult.getState()
+    if (result !== 'too-large' && result?.objects === objects && result.areDefaultsTraced) return undefined
     const abortController = new AbortController()
     const timer = setTimeout(() => {
       if (objects.length > 0) void traceObjects(objects, abortController.signal, setLastResult)

@@ -1,5 +1,7 @@
-import { useEffect, useEffectEvent, useMemo, useState } from 'react'
-import type { Path } from '../../../core/index.ts'
+import { useEffect, useLayoutEffect } from 'react'
+import { create } from 'zustand'
+import { type Manifest, memoizeRecent, type Path } from '../../../core/index.ts'
+import { getShownMemberState } from '../../base/state/shown-cluster.ts'
 import { subscribeToUserFieldFocus } from '../user-field-focus.ts'
 import { type ManifestExplanation, findSettingLines } from './explain-lines.ts'
 import type { ManifestChange } from './manifest-changes.ts'
@@ -29,13 +31,21 @@ interface LinePosition {
 
 export type ManifestPosition = ChangePosition | SettingPosition | LinePosition
 
-/**
- * A position with the objects for which it was set. An edit renders new objects, which discards the position.
- */
-interface StoredPosition {
-  readonly objects: readonly DisplayedManifest[]
-  readonly position: ManifestPosition
+/** The tab shows an outline of the objects, all their lines, or only the lines from the user's values. */
+export type ViewMode = 'objects' | 'all' | 'yours'
+
+interface Place {
+  readonly viewMode: ViewMode
+  readonly position: ManifestPosition | null
+  /** The manifests for which `position` was set. An edit renders new ones, which discards it. */
+  readonly manifests: readonly Manifest[] | null
 }
+
+/** It lasts while another tab is selected. */
+const usePlace = create<Place>()(() => ({ viewMode: 'all', position: null, manifests: null }))
+
+export const useViewMode = (): ViewMode => usePlace((place) => place.viewMode)
+export const setViewMode = (viewMode: ViewMode): void => usePlace.setState({ viewMode })
 
 /** The numbers of the lines that belong to a position. */
 export interface PositionLines {
@@ -47,46 +57,51 @@ export interface PositionLines {
   readonly currentLine: number | undefined
 }
 
+let hasSubscribed = false
+
 /**
  * Returns the current position and its setter. An edit moves the position to the first change, and focusing a
- * form field moves it to the lines of that setting.
+ * form field moves it to the lines of that setting, also while the tab is hidden.
  */
 export function useManifestPosition(
+  manifests: readonly Manifest[],
   objects: readonly DisplayedManifest[],
   changes: readonly ManifestChange[],
 ): readonly [ManifestPosition, (position: ManifestPosition) => void] {
-  const [storedPosition, setStoredPosition] = useState(() => readRequestedPosition(objects))
-  const setPosition = (position: ManifestPosition): void => setStoredPosition({ objects, position })
-  const showSetting = useEffectEvent((settingPath: Path) => setPosition(buildSettingPosition(settingPath)))
+  const place = usePlace()
   useEffect(() => {
-    // The initial position may come from a click on "Show in the manifests". That request is cleared, so that
-    // it does not apply again when this tab is next opened.
-    useRevealedSetting.setState({ path: null })
-    return subscribeToUserFieldFocus((settingPath) => showSetting(settingPath))
+    if (!hasSubscribed) subscribeToUserFieldFocus(showSetting)
+    hasSubscribed = true
   }, [])
-  const defaultPosition = useMemo(() => chooseDefaultPosition(objects, changes), [objects, changes])
-  const position = storedPosition?.objects === objects ? storedPosition.position : defaultPosition
-  return [position, setPosition]
+  useLayoutEffect(showRevealedSetting, [])
+  const storedPosition = place.manifests === manifests ? place.position : null
+  return [
+    storedPosition ?? chooseDefaultPosition(objects, changes),
+    (position) => usePlace.setState({ position, manifests }),
+  ]
 }
 
-/** Returns the position of the setting for which the user clicked "Show in the manifests", if any. */
-function readRequestedPosition(objects: readonly DisplayedManifest[]): StoredPosition | null {
+function showSetting(settingPath: Path): void {
+  const { manifests } = getShownMemberState('first-member').view
+  usePlace.setState({ position: { kind: 'setting', settingPath, runIndex: 0 }, manifests })
+}
+
+/** Carries out a click on "Show in the manifests", once. */
+function showRevealedSetting(): void {
   const { path } = useRevealedSetting.getState()
-  return path ? { objects, position: buildSettingPosition(path) } : null
+  if (!path) return
+  useRevealedSetting.setState({ path: null })
+  showSetting(path)
+  if (usePlace.getState().viewMode === 'objects') setViewMode('all')
 }
 
-function buildSettingPosition(settingPath: Path): SettingPosition {
-  return { kind: 'setting', settingPath, runIndex: 0 }
-}
-
-function chooseDefaultPosition(
-  objects: readonly DisplayedManifest[],
-  changes: readonly ManifestChange[],
-): ManifestPosition {
-  if (changes.length > 0) return { kind: 'change', changeIndex: 0 }
-  const controlPlane = objects.find(isControlPlane)
-  return { kind: 'line', lineNumber: controlPlane ? findKindLineNumber(controlPlane) : 1 }
-}
+const chooseDefaultPosition = memoizeRecent(
+  (objects: readonly DisplayedManifest[], changes: readonly ManifestChange[]): ManifestPosition => {
+    if (changes.length > 0) return { kind: 'change', changeIndex: 0 }
+    const controlPlane = objects.find(isControlPlane)
+    return { kind: 'line', lineNumber: controlPlane ? findKindLineNumber(controlPlane) : 1 }
+  },
+)
 
 export function findPositionLines(
   position: ManifestPosition,
