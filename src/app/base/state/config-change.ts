@@ -1,4 +1,5 @@
 import { type Catalog, type Config, type DerivedView, isSameJson, type Json } from '../../../core/index.ts'
+import { findUneditedLink } from '../routing/received-link.ts'
 import {
   getViewBeforeUndoStep,
   getWizardState,
@@ -51,13 +52,15 @@ const maxUndoSteps = 200
 interface UndoStep {
   readonly undoGroup: string | undefined
   readonly stateBefore: WizardState
+  /** The stack with this step. The page does not have it while the step is empty. */
+  readonly undoStack: readonly Config[]
 }
 
 /** The undo step of the last edit, which further edits of its group extend. */
 let openStep: UndoStep | null = null
 
-const continuesOpenStep = (undoGroup: string | undefined): boolean =>
-  undoGroup !== undefined && undoGroup === openStep?.undoGroup
+const findStepToContinue = (undoGroup: string | undefined): UndoStep | null =>
+  undoGroup !== undefined && undoGroup === openStep?.undoGroup ? openStep : null
 
 /** Makes the next edit a new undo step, whatever its group. */
 export function closeUndoStep(): void {
@@ -68,7 +71,8 @@ export function closeUndoStep(): void {
 export function planConfigEdit(editedConfig: Config, undoGroup: string | undefined): ConfigChange | null {
   const { config, undoStack } = getWizardState()
   if (editedConfig === config) return null
-  const nextUndoStack = continuesOpenStep(undoGroup) ? undoStack : [...undoStack, config].slice(-maxUndoSteps)
+  const nextUndoStack =
+    findStepToContinue(undoGroup)?.undoStack ?? [...undoStack, config].slice(-maxUndoSteps)
   return { config: editedConfig, history: { undoStack: nextUndoStack, redoStack: [] }, undoGroup }
 }
 
@@ -78,8 +82,8 @@ export function planConfigEdit(editedConfig: Config, undoGroup: string | undefin
  */
 export function showConfigChange(change: ConfigChange, catalog: Catalog, source: ChangeSource): void {
   const { config, history, undoGroup } = change
-  if (source === 'history') closeUndoStep()
-  else if (!continuesOpenStep(undoGroup)) openStep = { undoGroup, stateBefore: getWizardState() }
+  const newStep = { undoGroup, stateBefore: getWizardState(), undoStack: history.undoStack }
+  openStep = source === 'history' ? null : (findStepToContinue(undoGroup) ?? newStep)
   // The fast way is not available while the page is still loading its rules.
   const isShownEarly = source === 'field' && showValuesEarlyIfPossible(config, history)
   if (!isShownEarly) showConfig(config, catalog, { ...history, viewBeforeEdit: chooseViewBeforeEdit(change) })
@@ -93,10 +97,9 @@ function dropStepIfEmpty({ stateBefore, undoGroup }: UndoStep): void {
   if (!areFilesKnown || stateBefore.view.valuesYaml !== state.view.valuesYaml) return
   const [before, after] = [splitOffNotes(stateBefore, undoGroup), splitOffNotes(state, undoGroup)]
   if (!isSamePlainData(before.visible, after.visible)) return
-  closeUndoStep()
-  // A received link knows its config by identity.
-  const config = isSamePlainData(before.notes, after.notes) ? stateBefore.config : state.config
-  showConfig(config, state.catalog, stateBefore)
+  // A received link knows its config by identity, and has no proposals that a note would protect.
+  const hasNewNotes = !findUneditedLink(stateBefore.config) && !isSamePlainData(before.notes, after.notes)
+  showConfig(hasNewNotes ? state.config : stateBefore.config, state.catalog, stateBefore)
 }
 
 /** Retyping a proposed value or name changes nothing visible, but is noted as the user's decision. */

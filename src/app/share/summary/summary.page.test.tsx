@@ -114,7 +114,11 @@ test('"Back to my work" restores it with its password, and edits to the link sta
   await hasHeading(title)
   paste(`${linkOf(shop(set(replicas, 5))).replace('.', '%2E')}).`)
   await waitFor(() => expect(replicasIn(page)).toBe(5))
-  await page.step(/^High availability/)
+  await page.step(/^Start/)
+  // This passes through the link's own name.
+  await page.user.clear(await screen.findByLabelText('Name'))
+  await page.user.keyboard('shop2')
+  await waitFor(() => expect(page.config().release.name).toBe('shop2'))
   act(() => dispatchEdit({ edits: [set(replicas, 7)] }))
   await page.user.click(screen.getByRole('button', { name: 'Back to my work' }))
   await waitFor(() => expect(page.values()).toBe(ownValues))
