@@ -5,11 +5,11 @@ import {
   createEditor,
   type Editor,
   bindEditingKeys,
+  bindFindKey,
   type EditorCallbacks,
   updateModelText,
 } from './create-editor.ts'
 import './editor.css'
-import { bindFindKey } from './find-key.ts'
 import { readFolds, setFolds } from './folding.ts'
 import { restorePlace, savePlace, showLineOnce } from './kept-place.ts'
 import { type LanguageService, registerLanguage } from './language-service.ts'

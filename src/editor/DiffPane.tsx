@@ -1,8 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { t } from '../i18n/index.ts'
-import { updateModelText, createYamlModel } from './create-editor.ts'
+import { bindFindKey, updateModelText, createYamlModel } from './create-editor.ts'
 import './editor.css'
-import { bindFindKey } from './find-key.ts'
 import { editorFont, monaco } from './monaco.ts'
 import { stripBomAndCrlf } from './text.ts'
 
