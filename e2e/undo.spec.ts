@@ -152,4 +152,11 @@ test("the browser's undo takes back only the present typing", async ({ wizard, p
   await expect(search).toBeFocused()
   await expect(size).toHaveValue('70Gi')
   expect(await wizard.values()).toContain('size: 70Gi')
+
+  await wizard.reveal('controlPlane.statefulSet.persistence.addVolumes')
+  const box = wizard.input('controlPlane.statefulSet.persistence.addVolumes')
+  await paste(page, box, 'addVolumes:\n  not: a list')
+  await expect(box).toHaveValue(/not: a list/)
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(box).toHaveValue('')
 })

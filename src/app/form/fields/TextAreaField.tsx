@@ -53,12 +53,14 @@ export function TextAreaField(props: TextAreaFieldProps): React.JSX.Element {
     if (!preparePaste || (textBefore.trim() !== '' && !textBefore.endsWith('\n'))) return
     const pastedText = event.clipboardData.getData('text')
     const insertedText = preparePaste(pastedText)
-    if (insertedText === pastedText) return
+    const newText = textBefore + insertedText + text.slice(box.selectionEnd)
+    // Invalid text makes no undo step, and the browser can undo only what it has inserted itself.
+    if (insertedText === pastedText || findFirstIssue(codec.contentParser, newText)) return
     event.preventDefault()
     const cursor = textBefore.length + insertedText.length
-    box.value = textBefore + insertedText + text.slice(box.selectionEnd)
+    box.value = newText
     box.setSelectionRange(cursor, cursor)
-    onChange(box.value, 'insertFromPaste')
+    onChange(newText, 'insertFromPaste')
   }
 
   return (
