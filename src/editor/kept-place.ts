@@ -30,7 +30,7 @@ export function restorePlace(editor: Editor, key: string): void {
   if (!place?.viewState || !model) return
   updateModelText(model, place.text)
   setFolds(editor, place.folds)
-  // Of the contributions, the search would open again, and folding would wait for its analysis.
+  // The folds are set above, and no other contribution is to return.
   editor.restoreViewState({ ...place.viewState, contributionsState: {} })
   // Monaco knows the width of its lines only once it has drawn them.
   editor.render(true)

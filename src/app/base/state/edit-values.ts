@@ -14,7 +14,7 @@ const undoPauseMs = 1000
 const minLongTextLength = 20_000
 
 /** The undo step that is being typed. Changes with the same `number` are undone together. */
-const undoStep = { number: 0, lastKeystrokeMs: 0, isClosed: false, isNextChangeAlone: false }
+const undoStep = { number: 0, lastKeystrokeMs: 0, isNextChangeAlone: false }
 
 /** The editor's text if it is not applied to the config yet; otherwise null. */
 let pendingText: string | null = null
@@ -86,11 +86,12 @@ export function applyEditorTextToConfig(): void {
   const isTyped = !mayBePasted
   pendingText = null
   mayBePasted = false
-  const undoStepNumber = assignKeystrokeToUndoStep()
+  const options = undoStep.isNextChangeAlone ? {} : { undoGroup: `text ${assignKeystrokeToUndoStep()}` }
+  undoStep.isNextChangeAlone = false
   // The parser is loaded lazily. `dispatch` waits until the parser is there, and then calls `buildPatch`.
   const buildPatch = (): ConfigPatch => parseAndCachePatch(text, isTyped)
   // An ordinary edit would also adapt related settings. Typed values must stay exactly as they are.
-  dispatch({ type: 'edit-without-follow-ups', patch: buildPatch }, { undoGroup: `text ${undoStepNumber}` })
+  dispatch({ type: 'edit-without-follow-ups', patch: buildPatch }, options)
   cachedPatch = null
 }
 
@@ -112,9 +113,7 @@ function parseAndCachePatch(text: string, isTyped: boolean): ConfigPatch {
 function assignKeystrokeToUndoStep(): number {
   const nowMs = performance.now()
   const hasTypingPaused = nowMs - undoStep.lastKeystrokeMs > undoPauseMs
-  if (undoStep.isClosed || undoStep.isNextChangeAlone || hasTypingPaused) undoStep.number++
-  undoStep.isClosed = undoStep.isNextChangeAlone
-  undoStep.isNextChangeAlone = false
+  if (hasTypingPaused) undoStep.number++
   undoStep.lastKeystrokeMs = nowMs
   return undoStep.number
 }

@@ -17,8 +17,10 @@ interface YamlFieldProps extends ControlProps {
 /** A text area in which the user edits the value of any setting as YAML. */
 export default function YamlField(controlProps: ControlProps): React.JSX.Element {
   const { setting } = controlProps
-  const preparePaste = (text: string): string =>
-    preparePastedYaml(text, setting.path, (key) => hasTextColumn(findRowShape(setting), key))
+  const preparePaste = (text: string): string => {
+    const shape = findRowShape(setting)
+    return preparePastedYaml(text, setting.path, (key) => hasTextColumn(shape, key))
+  }
   const props = { ...controlProps, preparePaste }
   const defaults = useMemo(() => pickShownDefaults(setting), [setting])
   const hasDefaults = Object.keys(defaults).length > 0

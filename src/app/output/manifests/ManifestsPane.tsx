@@ -127,13 +127,13 @@ interface ObjectsAndChanges {
 /** Lists the rendered objects, and compares them with those before the last edit. */
 function useObjectsAndChanges({ manifests }: DerivedView): ObjectsAndChanges {
   const manifestsBeforeEdit = useShownMemberState('first-member', (state) => state.viewBeforeEdit?.manifests)
-  return compareObjects(manifests, manifestsBeforeEdit ?? [])
+  return listObjectsAndChanges(manifests, manifestsBeforeEdit ?? [])
 }
 
 // The caches are outside React, because the place in the tab is valid only for the same objects.
 const listObjects = memoizeRecent(listDisplayedManifests, 2)
 
-const compareObjects = memoizeRecent(
+const listObjectsAndChanges = memoizeRecent(
   (manifests: readonly Manifest[], manifestsBeforeEdit: readonly Manifest[]): ObjectsAndChanges => {
     const objectsBeforeEdit = listObjects(manifestsBeforeEdit)
     const objects = listObjects(manifests)

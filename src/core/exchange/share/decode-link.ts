@@ -1,3 +1,4 @@
+import { hexToBytes } from '@noble/hashes/utils.js'
 import { strFromU8 } from 'fflate'
 import type * as z from 'zod/mini'
 import { t } from '../../../i18n/index.ts'
@@ -86,7 +87,7 @@ export function decodeLink(
 function undoChatDamage(fragment: string): string {
   // Unlike `decodeURIComponent`, this does not fail on an escape that was cut off.
   const decodedFragment = fragment.replaceAll(/(?:%[\da-f]{2})+/gi, (escapes) =>
-    strFromU8(Uint8Array.from(escapes.slice(1).split('%'), (digits) => Number.parseInt(digits, 16))),
+    strFromU8(hexToBytes(escapes.replaceAll('%', ''))),
   )
   // The lookbehind keeps the search linear, and the dot after the version.
   return decodedFragment.replaceAll(/\s/g, '').replace(/(?<=[\w-])(?<!^\d{1,9})[^\w-]+$/, '')

@@ -34,7 +34,7 @@ function listReadings(text: string): readonly string[] {
     /^\s*- /.test(firstLine) && !blockStartPattern.test(firstLine)
       ? [alignedLines, lines, ...indentFlatItems(lines)]
       : [lines, alignedLines]
-  return readings.map((reading) => reading.join('\n'))
+  return [...new Set(readings)].map((reading) => reading.join('\n'))
 }
 
 /** Gives no reading if a key opens a block, because its end would be a guess. */
