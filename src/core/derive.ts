@@ -24,7 +24,7 @@ import { rules } from './checks/rules/index.ts'
 import { replaceFindingsWithQuestions } from './checks/engine/questions.ts'
 import { doesRuleIdCoverFinding } from './checks/engine/renamed.ts'
 import type { Finding, Rule } from './checks/engine/rule.ts'
-import { mergeWarningsByCause } from './checks/engine/same-cause.ts'
+import { mergeFindingsOfComponents, mergeWarningsByCause } from './checks/engine/same-cause.ts'
 import { missingNodesRuleId } from './cluster/assumptions/node-plan.ts'
 import { formatMirrorCommands } from './exchange/installers/shared/own-registry.ts'
 import type { TeamPolicy } from './checks/team/team-policy.ts'
@@ -192,7 +192,7 @@ function addTextFindings(
  * - active findings, which are the rest;
  * - licence findings, which are the unmuted findings that depend on whether the user has a licence.
  *
- * In the web page, warnings with the same cause are merged first.
+ * In the web page, findings with the same cause are merged first.
  */
 function groupFindings(
   findings: readonly Finding[],
@@ -200,7 +200,9 @@ function groupFindings(
   { cluster }: BuiltRuleInput,
   environment: RuleEnvironment,
 ) {
-  const reportedFindings = environment.isInWebPage ? mergeWarningsByCause(findings) : findings
+  const reportedFindings = environment.isInWebPage
+    ? mergeWarningsByCause(mergeFindingsOfComponents(findings))
+    : findings
   const mutedRuleIds = Object.keys(config.mutes)
   const isMuted = (finding: Finding): boolean => {
     const canBeMuted = finding.isEnforcedByTeam !== true

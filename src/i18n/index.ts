@@ -100,3 +100,7 @@ export function translate(text: string): string {
 
 /** Returns the English plural ending for a count: nothing for 1, and otherwise `s`. */
 export const pluralSuffix = (count: number): string => (count === 1 ? '' : 's')
+
+/** British English has no comma before "and": "a, b and c". */
+export const formatLocalList = (items: readonly string[]): string =>
+  new Intl.ListFormat(language.id === 'en' ? 'en-GB' : language.id).format(items)

@@ -88,7 +88,11 @@ const PodDiagram = memo(function PodDiagram({
   const drawing = usePodDrawing(currentInstallation, footprint, hasValuesError)
   const simulation = useNodeFailureSimulation(currentInstallation)
   const hasCurrentPods = currentInstallation !== null
-  const canSimulate = hasCurrentPods && !isUnableToRun(readiness) && !currentInstallation.outage
+  const canSimulate =
+    hasCurrentPods &&
+    !isUnableToRun(readiness) &&
+    !currentInstallation.outage &&
+    !currentInstallation.hasEmptyPool
   const failure = canSimulate ? simulation.failure : null
   const failureDescription =
     drawing && failure ? describeNodeFailure(drawing.placement.installation, failure) : null

@@ -40,12 +40,28 @@ function run(command: string, output: string, scheduling = {}, ...args: readonly
 test.each([host, `${earlierHost}\n${labelTable}`])(
   'a tainted pool takes the pods only with a toleration: %#',
   async (output) => {
-    expect((await run('lint', output)).out).toMatch(/No node can run .*taint dedicated=vc: vcpool-a/)
+    expect((await run('lint', output)).out).toMatch(
+      /error no-node-fits .* vcpool have dedicated=vc:NoSchedule/,
+    )
     const { out } = await run('whatif', output, { tolerations: [{ key: 'dedicated', operator: 'Exists' }] })
     expect(out).toMatch(/my-vcluster-0 +node vcpool-a/)
     expect(out).toContain('Assumes empty nodes')
   },
 )
+
+test('a pool without nodes is a warning, and neither an outage nor a survival', async () => {
+  const nodeSelector = { 'kubernetes.azure.com/agentpool': 'vcpol' }
+  expect(await run('lint', host, { nodeSelector })).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/warning node-pool-empty .*autoscaler.* Pools with nodes: apps, vcpool\./),
+  })
+  const { out } = await run('whatif', host, { nodeSelector }, '--node-off', 'apps-a')
+  expect(out).toMatch(/^Not checked: the node pool has no nodes/)
+  expect(out).not.toMatch(/available|survive|will not start|recovers/i)
+  // No autoscaler of this host can fill the pool of another cloud.
+  const otherCloud = { nodeSelector: { 'cloud.google.com/gke-nodepool': 'vcpool' } }
+  expect((await run('lint', host, otherCloud)).code).toBe(1)
+})
 
 test('with an unread label, no real node is named or measured, unless the user names one', async () => {
   expect((await run('lint', earlierHost)).code).toBe(0)

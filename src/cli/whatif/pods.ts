@@ -167,8 +167,8 @@ function describeEffectsByTitle(installation: InstallationModel, failure: Failur
 }
 
 function judgeSurvivalOfPlacement(installation: InstallationModel, pods: readonly Pod[]): ApiServerSurvival {
-  const { outage } = installation
-  if (outage?.scope === 'api' || outage?.isRestUnknown) return { node: 'no', zone: 'no' }
+  const { outage, hasEmptyPool } = installation
+  if (outage?.scope === 'api' || outage?.isRestUnknown || hasEmptyPool) return { node: 'no', zone: 'no' }
   return {
     node: judgeApiSurvival('node', installation, pods),
     zone: judgeApiSurvival('zone', installation, pods),

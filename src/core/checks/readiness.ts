@@ -163,8 +163,8 @@ function summariseUnknownOutcome({ manifests, runningChanges }: DerivedView): Re
 function summariseNodeShortage({ nodeShortage, outage }: DerivedView): ReadinessSummary | null {
   if (!nodeShortage || nodeShortage.isAccepted) return null
   const podCount = nodeShortage.pendingPods.length
-  // Without an outage, the user has accepted the warning about room, for example because of an autoscaler.
-  if (!outage && nodeShortage.roomlessPodCount === podCount) return null
+  // Without an outage, the user has accepted the warning, for example because of an autoscaler.
+  if (!outage && (nodeShortage.hasEmptyPool || nodeShortage.roomlessPodCount === podCount)) return null
   if (nodeShortage.isAssumed) {
     const title = podCount === 1 ? t`1 pod may find no node` : t`${podCount} pods may find no node`
     return { state: 'unplaced', tone: 'warning', title, detail: outage?.detail ?? null }

@@ -97,6 +97,15 @@ export interface FieldEntry {
   readonly optionLabels?: Readonly<Record<string, string>>
   /** Suggests values. The user may enter others. */
   readonly suggestions?: SuggestionProvider
+  /**
+   * Returns the edits for a chosen suggestion that sets more than this field. `oldValue` is the field's value
+   * before the user began to type.
+   */
+  readonly applySuggestion?: (
+    state: FormState,
+    choice: Suggestion,
+    oldValue: Json | undefined,
+  ) => readonly Edit[]
   /** Returns a line to show below the field. An error or a finding at the field replaces it. */
   readonly describeValue?: (state: FormState) => string | null
   readonly when?: ConfigCondition
@@ -124,6 +133,8 @@ export interface FieldEntry {
 /** A value that a field suggests, with a short explanation. */
 export interface Suggestion {
   readonly value: string
+  /** Tells apart suggestions that have the same value. */
+  readonly id?: string
   readonly note: string
   /** The value is not recommended, and `note` explains why. */
   readonly isDiscouraged?: boolean

@@ -86,7 +86,8 @@ function hasFindingOfRule({ view }: WizardState, ruleId: string): boolean {
 function listFormPaths(finding: Finding): readonly Path[] {
   const questionPath = findQuestionPath(finding)
   if (questionPath) return [questionPath]
-  const { paths, configField, hiddenIfSeveralEnabled } = finding
+  const { paths, fieldPath, configField, hiddenIfSeveralEnabled } = finding
+  if (fieldPath) return [fieldPath, ...paths]
   if (paths.length > 0 || configField) return paths
   // Findings have no field for their topic. But findings about the backing store are hidden while several
   // stores are enabled, so we recognise them by that.

@@ -1,5 +1,5 @@
 import type { Catalog, Permission } from '../../../core/index.ts'
-import { getLanguageId, t } from '../../../i18n/index.ts'
+import { formatLocalList, t } from '../../../i18n/index.ts'
 import { formatKindTitle, listSyncedKinds } from '../../../wizard/steps/workloads/synced-kinds.ts'
 
 // Describes RBAC permissions in a sentence, such as "Lets vCluster read nodes in the whole host cluster."
@@ -37,9 +37,9 @@ export function describePermissions(permissions: readonly Permission[], catalog:
       (permission) => permission.scope === scope && permission.access === access,
     )
     const names = shortenNameList(listDisplayNames(clausePermissions, kindTitles))
-    if (names.length > 0) clauseTexts.push(format(formatList(names)))
+    if (names.length > 0) clauseTexts.push(format(formatLocalList(names)))
   }
-  return clauseTexts.length > 0 ? t`Lets vCluster ${formatList(clauseTexts)}.` : ''
+  return clauseTexts.length > 0 ? t`Lets vCluster ${formatLocalList(clauseTexts)}.` : ''
 }
 
 /**
@@ -77,11 +77,4 @@ function shortenNameList(names: readonly string[]): readonly string[] {
   const shownNames = names.slice(0, maxNamesPerClause - 1)
   const hiddenCount = names.length - shownNames.length
   return [...shownNames, t`${hiddenCount} more resources`]
-}
-
-function formatList(items: readonly string[]): string {
-  const languageId = getLanguageId()
-  // British English has no comma before "and": "a, b and c".
-  const locale = languageId === 'en' ? 'en-GB' : languageId
-  return new Intl.ListFormat(locale).format(items)
 }

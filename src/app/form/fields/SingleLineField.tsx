@@ -29,6 +29,7 @@ export function SingleLineField({ setting, entry, ids }: ControlProps): React.JS
     error,
     suggestedFix,
     onChange,
+    onChoose,
     onFocus,
     onBlur,
     onReset,
@@ -77,7 +78,7 @@ export function SingleLineField({ setting, entry, ids }: ControlProps): React.JS
     >
       <MissingValueMarker id={`${ids.control}-open`} label={fillInBadgeLabel}>
         {suggestions.length > 0 ? (
-          <SuggestInput {...inputProps} suggestions={suggestions} onChange={onChange} />
+          <SuggestInput {...inputProps} suggestions={suggestions} onChange={onChange} onChoose={onChoose} />
         ) : (
           <PlainInput {...inputProps} unit={entry.unit} onChange={(event) => onChange(event.target.value)} />
         )}

@@ -30,6 +30,7 @@ interface SettingFormField<Content> {
   readonly formField: FormField<Content>
   /** Call this when the user begins an edit. It remembers the value in the config as the "original value". */
   readonly rememberOriginalValue: () => void
+  readonly getOriginalValue: () => Json | undefined
   /** Returns the original value as the control would show it. */
   readonly getOriginalContent: () => Content
 }
@@ -80,7 +81,8 @@ export function useSettingFormField<Content>(
     // the valid `50` on the way, and that `50` must not stay.
     undoPartialValue: () => buildSetActionIfChanged(editedSetting, originalValueRef.current),
   }
-  return { formField, rememberOriginalValue, getOriginalContent }
+  const getOriginalValue = (): Json | undefined => originalValueRef.current
+  return { formField, rememberOriginalValue, getOriginalValue, getOriginalContent }
 }
 
 /**

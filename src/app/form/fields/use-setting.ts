@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { type ChartSetting, getAtPath } from '../../../core/index.ts'
-import type { FieldEntry } from '../../../wizard/form/step.ts'
+import type { FieldEntry, Suggestion } from '../../../wizard/form/step.ts'
 import { findFirstIssue, type FormField, readSuggestion } from '../../base/form/field.ts'
 import { discardInput } from '../../base/form/form.ts'
 import { useField } from '../../base/form/use-field.ts'
@@ -24,6 +24,8 @@ export interface SettingInput<Content> {
   readonly onFocus: () => void
   readonly onBlur: () => void
   readonly onChange: (content: Content) => void
+  /** Set if choosing a suggestion changes more than this field. */
+  readonly onChoose: ((suggestion: Suggestion) => void) | undefined
   /** Unsets the value, so that the chart default applies. */
   readonly onReset: () => void
 }
@@ -41,7 +43,10 @@ export function useSettingInput<Content>(
   const editedSetting: EditedSetting = { setting, entry }
   // `formField` tells the form how to read, validate and write the setting. The "original" value is the one
   // from before the user began to type.
-  const { formField, rememberOriginalValue, getOriginalContent } = useSettingFormField(editedSetting, codec)
+  const { formField, rememberOriginalValue, getOriginalValue, getOriginalContent } = useSettingFormField(
+    editedSetting,
+    codec,
+  )
   const { name, schema } = formField
   const control = useField(formField, codec.toContent)
   const { content, isShowingConfigValue, onBlur } = control
@@ -68,13 +73,23 @@ export function useSettingInput<Content>(
     if (isInvalid) discardInput(name)
   }
 
+  const { applySuggestion } = entry
+  const onChoose =
+    applySuggestion &&
+    ((suggestion: Suggestion): void => {
+      if (isShowingConfigValue) rememberOriginalValue()
+      const oldValue = getOriginalValue()
+      dispatch({ type: 'field', edits: (state) => applySuggestion(state, suggestion, oldValue) })
+      discardInput(name)
+    })
+
   function onReset(): void {
     dispatch(buildSetAction(editedSetting, undefined))
     discardInput(name)
   }
 
   const suggestedFix = error === null ? undefined : findSuggestedFix(editedSetting, formField, content)
-  return { content, error, suggestedFix, onFocus: rememberOriginalValue, onBlur, onChange, onReset }
+  return { content, error, suggestedFix, onFocus: rememberOriginalValue, onBlur, onChange, onChoose, onReset }
 }
 
 /**

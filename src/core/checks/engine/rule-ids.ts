@@ -273,6 +273,7 @@ export const ruleIds = [
   'no-node-fits',
   'no-proxy-incomplete',
   'node-pool-unnamed',
+  'node-pool-empty',
   'node-rules-conflict',
   'node-labels-overruled',
   'node-pool-open',

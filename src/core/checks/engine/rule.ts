@@ -157,6 +157,11 @@ export interface RawFinding {
    * It identifies the finding across a change, and is never shown.
    */
   readonly subject?: string | readonly string[]
+  /**
+   * The form field that ends the fault, if that is not the field of the main setting. The path may end in the
+   * `partName` of a lens.
+   */
+  readonly fieldPath?: Path
   /** The form field at which the finding is shown, if it is not about the values. */
   readonly configField?: ConfigField
   /**
@@ -183,6 +188,8 @@ export interface RawFinding {
    * `1Gi is too small for etcd: use 2Gi or more.`
    */
   readonly message: string
+  /** Set if the fault has the same cause for several components: the message that names them all. */
+  readonly sharedMessage?: string
   readonly fix?: Fix
   readonly alternatives?: readonly Fix[]
   /** The section of the runbook that finds out what the finding leaves open. The page links to it. */
@@ -213,6 +220,8 @@ export interface Finding
    * configuration.
    */
   readonly isValueToFill?: boolean
+  /** If the web page has merged the findings of several components, the paths of each. */
+  readonly pathsPerComponent?: readonly (readonly Path[])[]
   /** The 1-based position of a finding that `paths` cannot locate. */
   readonly filePosition?: { readonly line: number; readonly column: number; readonly file?: string }
 }

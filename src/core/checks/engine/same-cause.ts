@@ -1,11 +1,71 @@
+import { formatLocalList, t } from '../../../i18n/index.ts'
+import type { WorkloadWithPaths } from '../../cluster/topology/scheduling/scheduling.ts'
+import { compareSeverity } from '../../cluster/topology/severity.ts'
 import type { Edit } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import type { RuleId } from './rule-ids.ts'
-import type { Finding } from './rule.ts'
+import type { Finding, Fix, RawFinding } from './rule.ts'
 
-// Merges warnings that have the same cause, so that the web page shows only one of them.
+// Merges findings that have the same cause, so that the web page shows only one of them: those of one rule
+// for several components, and warnings of several rules.
+
+/** A finding about the pods of one component, whose cause may affect others too. */
+export interface PodsFinding extends Omit<RawFinding, 'message'> {
+  readonly workload: WorkloadWithPaths
+  /** Builds the message. `pods` is a text such as `etcd members`. */
+  readonly describe: (pods: string) => string
+}
+
+/** Gives each finding its message. Findings that differ only in their pods also get a `sharedMessage`. */
+export function nameAffectedPods(findings: readonly PodsFinding[]): readonly RawFinding[] {
+  const formatCause = ({ describe, fix, alternatives = [] }: PodsFinding): string =>
+    JSON.stringify([describe(''), [fix, ...alternatives].map((each) => each && getSharedTitle(each))])
+  const findingsByCause = groupItems(findings, formatCause)
+  return findings.map((podsFinding) => {
+    const { workload, describe, ...finding } = podsFinding
+    const names = (findingsByCause.get(formatCause(podsFinding)) ?? []).map((each) => each.workload.name)
+    const message = describe(workload.podsDisplayName)
+    // Two fixes for one component may edit the same list, and then cannot be applied together.
+    if (names.length === 1 || new Set(names).size < names.length) return { ...finding, message }
+    const components = formatLocalList(
+      names.map((name) => (name === 'control plane' ? t`the control plane` : name)),
+    )
+    return { ...finding, message, sharedMessage: describe(t`pods of ${components}`) }
+  })
+}
+
+/** The full title of a fix may name its component. */
+const getSharedTitle = ({ title, shortTitle = title }: Fix): string => shortTitle
+
+const formatSharedCause = ({ rule, sharedMessage }: Finding): string => `${rule} ${sharedMessage}`
+
+/** Replaces the findings that share a message with one, which has the worst severity and fixes them all. */
+export function mergeFindingsOfComponents(findings: readonly Finding[]): readonly Finding[] {
+  const findingsByCause = groupItems(
+    findings.filter(({ sharedMessage }) => sharedMessage !== undefined).toSorted(compareSeverity),
+    formatSharedCause,
+  )
+  return findings.flatMap((finding) => {
+    const group = findingsByCause.get(formatSharedCause(finding)) ?? []
+    if (group.length < 2) return finding
+    return finding === group[0] ? mergeIntoWorst(finding, group) : []
+  })
+}
+
+function mergeIntoWorst(worstFinding: Finding, group: readonly Finding[]): Finding {
+  const { fix: _fix, alternatives: _alternatives, message, sharedMessage = message, ...fields } = worstFinding
+  const allFixes = group.flatMap(({ fix, alternatives = [] }) => (fix ? [fix, ...alternatives] : []))
+  const [fix, ...alternatives] = [...groupItems(allFixes, getSharedTitle)].map(([title, fixes]): Fix => ({
+    kind: fixes.every(({ kind }) => kind === 'safe') ? 'safe' : 'confirm',
+    title,
+    patch: { ...fixes[0]?.patch, edits: fixes.flatMap(({ patch }) => patch.edits ?? []) },
+  }))
+  const pathsPerComponent = group.map(({ paths }) => paths)
+  const finding = { ...fields, message: sharedMessage, paths: pathsPerComponent.flat(), pathsPerComponent }
+  return fix ? { ...finding, fix, alternatives } : finding
+}
 
 /**
  * Two rules whose warnings have one cause. If both rules warn, the `main` warning absorbs the `absorbed` one.

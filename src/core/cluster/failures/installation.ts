@@ -37,6 +37,7 @@ import { sumPodRequests } from '../footprint/footprint.ts'
 import type { Outage } from './outage.ts'
 import { hasAutomaticNodeProvisioning, restsOnGuessedTaints } from '../host/host-cluster.ts'
 import { selectsUnreadLabels } from '../needs/node-fit.ts'
+import { findEmptyPool } from '../needs/node-labels.ts'
 import { addDefaultResources } from '../topology/resources/pod-resources.ts'
 import { resolveNamespaceLimits } from '../topology/resources/namespace-limits.ts'
 
@@ -54,6 +55,8 @@ export interface InstallationModel extends InstallationOnHost, HostModel {
   readonly hasOversizedNodeAffinity: boolean
   /** Nodes are left out because their roles usually come with taints, which were not read. */
   readonly hasGuessedTaints: boolean
+  /** Some pods wait for an autoscaler to fill their pool, with nodes of which nothing is known. */
+  readonly hasEmptyPool: boolean
   /** The pods select nodes by labels that were not read, and are assumed to match. */
   readonly hasUnreadLabels: boolean
   /** The host cluster creates the nodes that the pods need. */
@@ -136,6 +139,7 @@ export function buildInstallationModel(
     workloads: modelWorkloads({ controlPlane, etcd, coredns }, context),
     outage,
     hasGuessedTaints: restsOnGuessedTaints(config.cluster, hostConfig.host),
+    hasEmptyPool: presentWorkloads.some((workload) => findEmptyPool(hostConfig, workload)),
     hasUnreadLabels: presentWorkloads.some((workload) => selectsUnreadLabels(hostConfig.host, workload)),
     addsNodes: hasAutomaticNodeProvisioning(hostConfig.host),
     dns: dnsLocation,

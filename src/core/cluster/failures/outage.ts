@@ -19,15 +19,19 @@ export function describeRoomlessPods(count: number): string {
   return count === 1 ? t`1 pod does not fit the nodes` : t`${count} pods do not fit the nodes`
 }
 
-/** Pods that find no node prove no outage if taints are guessed, unless a finding is certain of it. */
-export function isShortageAssumed({
-  hasGuessedTaints,
-  outage,
-}: {
+interface ShortageDoubts {
   readonly hasGuessedTaints: boolean
+  readonly hasEmptyPool: boolean
   readonly outage?: Outage | null | undefined
-}): boolean {
-  return hasGuessedTaints && outage?.scope !== 'api'
 }
 
-export const describeAssumedShortage = (): string => t`Too few nodes, if the usual taints apply`
+/**
+ * Pods that find no node prove no outage if taints are guessed or their pool may still be filled, unless a
+ * finding is certain of it.
+ */
+export function isShortageAssumed({ hasGuessedTaints, hasEmptyPool, outage }: ShortageDoubts): boolean {
+  return (hasGuessedTaints || hasEmptyPool) && outage?.scope !== 'api'
+}
+
+export const describeAssumedShortage = ({ hasEmptyPool }: ShortageDoubts): string =>
+  hasEmptyPool ? t`Not checked: the node pool has no nodes` : t`Too few nodes, if the usual taints apply`

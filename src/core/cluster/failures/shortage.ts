@@ -22,8 +22,9 @@ export interface NodeShortage {
   readonly neededNodeCount: number | null
   /** Whether the API starts without the Pending pods. Those that only lack room count as running. */
   readonly canApiStart: boolean
-  /** The shortage rests on taints that were not read. */
+  /** The shortage rests on taints that were not read, or on a pool that an autoscaler may fill. */
   readonly isAssumed: boolean
+  readonly hasEmptyPool: boolean
   /** Whether the API, without the Pending pods, survives the failure of a node. */
   readonly canApiSurviveNodeFailure: boolean
   /** Whether the user has decided to install anyway, and to leave the pods Pending until more nodes join. */
@@ -55,6 +56,7 @@ export function findNodeShortage(
   const maxReplicaCount = Math.max(...pendingPods.map(({ workload }) => workload.replicaCount))
   const doMoreNodesHelp =
     roomlessPodCount === 0 &&
+    !installation.hasEmptyPool &&
     maxReplicaCount > existingNodeCount &&
     canAllPodsRun(maxReplicaCount, config, renderedChart)
   const canApiStart = isApiUpWithoutFailure(installation, podsIgnoringRoom)
@@ -65,6 +67,7 @@ export function findNodeShortage(
     existingNodeCount,
     neededNodeCount: doMoreNodesHelp ? maxReplicaCount : null,
     isAssumed: isShortageAssumed(installation),
+    hasEmptyPool: installation.hasEmptyPool,
     canApiStart,
     canApiSurviveNodeFailure: canApiSurviveFailure('node', installation, pods),
     isAccepted: canBeAccepted && isNodeShortageAccepted(config, existingNodeCount, maxReplicaCount),

@@ -16,13 +16,13 @@ export function markStoppedEffects<Effect extends { readonly subject: string }>(
   effects: readonly Effect[],
   installation: InstallationModel,
 ): readonly Effect[] {
-  const { outage } = installation
-  if (!outage) return effects
+  const { outage, hasEmptyPool } = installation
+  if (!outage && !hasEmptyPool) return effects
   const outcome = predictFailureOutcome(installation, noFailure)
-  const subjects = outage.scope ? subjectsByOutageScope[outage.scope] : []
+  const subjects = outage?.scope ? subjectsByOutageScope[outage.scope] : []
   const isRestUnknown =
-    (outage.isRestUnknown && outage.scope !== 'api') ||
-    (isShortageAssumed(installation) && outcome.api.state === 'down')
+    (outage?.isRestUnknown && outage.scope !== 'api') ||
+    (isShortageAssumed(installation) && (hasEmptyPool || outcome.api.state === 'down'))
   const uncheckedFields = {
     tone: 'plain',
     text: t`Not checked`,

@@ -117,7 +117,7 @@ function describeUnscheduledPods(installation: InstallationModel): string | null
   if (isApiDown && !isShortageAssumed(installation))
     return t`The API will not start: its pods cannot be scheduled`
   if (outage?.tone === 'error') return outage.title
-  if (isApiDown) return describeAssumedShortage()
+  if (isApiDown || installation.hasEmptyPool) return describeAssumedShortage(installation)
   const pendingPodCount = pods.filter(({ node }) => !node).length
   if (pendingPodCount === 0) return outage?.title ?? null
   if (roomlessPodCount > 0) return describeRoomlessPods(pendingPodCount)

@@ -111,8 +111,9 @@ function chooseToneAndTitle(
   toleratedFailures: number,
 ): ToneAndTitle {
   const downWorkload = packedWorkloads.find(({ packing }) => packing.hasTooFewPods)?.workload
-  if (downWorkload && downWorkload.replicaCount > 0 && isShortageAssumed(installation))
-    return { tone: 'warning', title: describeAssumedShortage() }
+  const lacksNodes = downWorkload ? downWorkload.replicaCount > 0 : installation.hasEmptyPool
+  if (lacksNodes && isShortageAssumed(installation))
+    return { tone: 'warning', title: describeAssumedShortage(installation) }
   if (downWorkload) return { tone: 'error', title: describeOutage(downWorkload, installation.nodes) }
 
   const hasSingleControlPlane = packedWorkloads.some(
@@ -157,6 +158,7 @@ function describeOutage(workload: SimulatedWorkload, nodes: readonly Schedulable
   if (component === 'coredns')
     return replicaCount === 0 ? t`DNS is down: CoreDNS has 0 replicas` : t`DNS is down: no node fits CoreDNS`
   if (replicaCount > 0) {
+    if (workload.allowedNodeNames?.size === 0) return t`The API is down: no node fits its pods`
     if (packWorkloadTightly(dropZoneRules(workload), nodes).hasTooFewPods)
       return t`The API is down: too few nodes`
     return nodes.some(({ zone }) => zone !== null)

@@ -7,7 +7,7 @@ import type { HostFacts, HostNode, Taint } from '../host/host-facts.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import type { LabelRequirement } from './check.ts'
-import { findContradictedLabel, readNodeLabel, checkNodeLabels } from './node-labels.ts'
+import { findContradictedLabel, readNodeLabel, checkNodeLabels, selectsUnfilledPool } from './node-labels.ts'
 import { listNodeLabelAlternatives } from './label-requirements.ts'
 import { guessTaintedRole, hasAutomaticNodeProvisioning } from '../host/host-cluster.ts'
 import { type CpuAndMemory, findLackingResource, readNodeSize } from './node-size.ts'
@@ -33,11 +33,11 @@ const keyPrefixPattern = /^.*\//
 
 /**
  * Groups the host cluster's nodes by whether they can run the pods. Unknown properties never rule a node out.
- * Returns null if nodes were not read.
+ * Returns null if nodes were not read, or if the name of the pool is still to be filled in.
  */
 export function findFittingNodes(host: HostFacts, podTemplate: PodTemplate): NodeFit | null {
   const { nodes } = host
-  if (!nodes) return null
+  if (!nodes || selectsUnfilledPool(podTemplate)) return null
   const findUnfitReason = createUnfitReasonFinder(host, podTemplate)
   const fittingNodes: HostNode[] = []
   const unfitNodesByReason = new Map<string, HostNode[]>()
@@ -69,7 +69,7 @@ function createUnfitReasonFinder(
     const unusableState = describeUnusableState(node)
     if (unusableState !== null) return unusableState
     if (pinnedNode && node !== pinnedNode) return t`pinned to ${pinnedNode.name}`
-    return describeBlockingTaint(node, tolerations, host) ?? describeWrongLabels(node, alternativeSelectors)
+    return describeWrongLabels(node, alternativeSelectors) ?? describeBlockingTaint(node, tolerations, host)
   }
 }
 

@@ -140,7 +140,8 @@ export function describeAvailability({ view }: DescribedState): string {
   const placementOnly = { ...installation, outage: null }
   const verdict = judgeWorstCaseSurvival(placementOnly)
   if (isDownWithoutAnyFailure(verdict)) return describeOutage(placementOnly)
-  if (outage) return outage.tone === 'error' ? outage.title : t`Pods without a node`
+  if (outage?.tone === 'error') return outage.title
+  if (outage || installation.hasEmptyPool) return t`Pods without a node`
   const missedTolerance = findMissedFailureTolerance(installation)
   if (missedTolerance !== null) return describeMissedFailureTolerance(missedTolerance)
   const { toleratedNodeFailures } = verdict

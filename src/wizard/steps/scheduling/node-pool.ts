@@ -1,5 +1,7 @@
 import {
   asMap,
+  buildToleration,
+  formatTaint,
   canBePoolLabel,
   parsersByFormat,
   isObject,
@@ -25,7 +27,7 @@ export interface NodePool {
 interface LabelOrTaint {
   readonly key: string
   readonly value: string | undefined
-  readonly effect: string | undefined
+  readonly effect: string
 }
 
 const unknownPlatform = null
@@ -62,7 +64,7 @@ export function withNodePool(selector: Json | undefined, pool: NodePool | undefi
 
 /** Splits `key=value:effect`. Returns null if Kubernetes would reject one of the parts. */
 export function parseLabelOrTaint(text: string): LabelOrTaint | null {
-  const { key = '', value, effect } = labelOrTaintPattern.exec(text)?.groups ?? {}
+  const { key = '', value, effect = '' } = labelOrTaintPattern.exec(text)?.groups ?? {}
   const isValid = parsersByFormat['label-key'](key).ok && parsersByFormat['label-value'](value ?? '').ok
   return isValid ? { key, value, effect } : null
 }
@@ -133,15 +135,6 @@ function isPoolToleration(toleration: Json): boolean {
 }
 
 function formatAsTaint(toleration: JsonObject): string {
-  const key = toNonEmptyTextOr(toleration['key'], '')
-  const value = toNonEmptyTextOr(toleration['value'], '')
-  const effect = toNonEmptyTextOr(toleration['effect'], '')
-  const valuePart = value ? `=${value}` : ''
-  const effectPart = effect ? `:${effect}` : ''
-  return `${key}${valuePart}${effectPart}`
-}
-
-function buildToleration({ key, value, effect }: LabelOrTaint): JsonObject {
-  const toleration: JsonObject = value ? { key, value } : { key, operator: 'Exists' }
-  return effect ? { ...toleration, effect } : toleration
+  const readText = (field: string): string => toNonEmptyTextOr(toleration[field], '')
+  return formatTaint({ key: readText('key'), value: readText('value'), effect: readText('effect') })
 }

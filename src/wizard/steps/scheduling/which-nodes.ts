@@ -8,6 +8,7 @@ import {
 import { t } from '../../../i18n/index.ts'
 import type { ConfigCondition, FieldEntry, FormRow, ConfigWithView, QuestionEntry } from '../../form/step.ts'
 import { diffOverridesToEdits } from '../../form/switch.ts'
+import { chooseHostPool, suggestHostPools } from './host-pools.ts'
 import { poolLabelLens, poolNameLens, poolTaintLens } from './node-pool.ts'
 import {
   autoModeTitleByPlatform,
@@ -132,8 +133,9 @@ export const nodesRow: FormRow = {
       ...bindToAllComponents('nodeSelector'),
       lens: poolNameLens,
       title: 'Node pool',
-      // The title says enough, so there is no help text.
-      help: '',
+      help: 'Any name. A checked host cluster offers its pools.',
+      suggestions: suggestHostPools,
+      applySuggestion: chooseHostPool,
       example: 'vclusters',
       when: isPoolSelected,
     },

@@ -79,8 +79,7 @@ function acceptFinding(finding: Finding, reason: string, endDate: string | null)
   // The page ignores comments that accept findings until the check that evaluates them is switched on.
   startCheckingAcceptanceComments()
   const { valuesYaml } = getWizardState().view
-  // `addAcceptComment` can accept several findings at once. Here, there is only one.
-  const pathsPerFinding = [finding.paths]
+  const pathsPerFinding = finding.pathsPerComponent ?? [finding.paths]
   const newText = addAcceptComment(valuesYaml, pathsPerFinding, {
     rule: finding.rule,
     reason,

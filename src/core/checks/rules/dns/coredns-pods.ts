@@ -7,6 +7,7 @@ import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
+import { findSelectedPool } from '../../../cluster/needs/node-labels.ts'
 import { buildExampleNode, computeHostNodeFit, describeUnfitNodes } from '../host-cluster/host-nodes.ts'
 import {
   buildInitManifestExample,
@@ -133,7 +134,7 @@ function checkPendingPods(context: RuleContext): readonly RawFinding[] {
   const runningCount = coredns.replicas - pendingCount
   const finding = {
     paths: [valuePaths.corednsReplicas],
-    message: t`${pendingCount} of ${coredns.replicas} CoreDNS pods will stay Pending (${describeUnfitNodes(fit)}).`,
+    message: t`${pendingCount} of ${coredns.replicas} CoreDNS pods will stay Pending (${describeUnfitNodes(fit, findSelectedPool(context, coredns))}).`,
   }
   if (runningCount <= 0) return [finding]
   return [

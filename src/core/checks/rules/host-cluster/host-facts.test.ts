@@ -130,14 +130,14 @@ test.each<[about: string, id: string, overrides: JsonObject, changes: Partial<Co
     'k3s/host',
     statefulSet('scheduling.nodeSelector', { 'kubernetes.io/arch': 'amd64' }),
     {},
-    'error no-node-fits: No node can run the control-plane pods (kubernetes.io/arch=arm64: pi-1, pi-2, pi-3).',
+    'error no-node-fits: No node can run the control-plane pods (kubernetes.io/arch=arm64: 3 nodes).',
   ],
   [
     'more memory than any node has',
     'k3s/host',
     statefulSet('resources.requests.memory', '16Gi'),
     {},
-    'error no-node-fits: No node can run the control-plane pods (less than 16Gi of memory: pi-1, pi-2, pi-3).',
+    'error no-node-fits: No node can run the control-plane pods (less than 16Gi of memory: 3 nodes).',
   ],
   [
     'too few nodes',
@@ -148,7 +148,7 @@ test.each<[about: string, id: string, overrides: JsonObject, changes: Partial<Co
       3,
     ),
     {},
-    'error antiaffinity-needs-nodes: 3 etcd members need a node each, but only worker-01 can run them (taint control-plane: master-01, master-02, master-03; cordoned: worker-02; not ready: worker-03, worker-04; taint disk-pressure: worker-05).',
+    'error antiaffinity-needs-nodes: The etcd members need 3 nodes, but can use only 1 (taint control-plane: 3 nodes; not ready: 2 nodes; cordoned: worker-02; taint disk-pressure: worker-05).',
   ],
   [
     'a namespace that rejects the pods',

@@ -1,108 +1,26 @@
 import { t } from '../../../../i18n/index.ts'
-import {
-  type WorkloadWithPaths,
-  listWorkloadsWithPaths,
-} from '../../../cluster/topology/scheduling/scheduling.ts'
-import { hasAutomaticNodeProvisioning, summariseHostCluster } from '../../../cluster/host/host-cluster.ts'
+import type { WorkloadWithPaths } from '../../../cluster/topology/scheduling/scheduling.ts'
+import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import type { HostNode } from '../../../cluster/host/host-facts.ts'
-import { findFittingNodes, hasContradictoryNodeRules, type NodeFit } from '../../../cluster/needs/node-fit.ts'
+import { isSpotNode } from '../../../cluster/host/node-pools.ts'
+import { listNodeLabelAlternatives } from '../../../cluster/needs/label-requirements.ts'
+import { findFittingNodes, type NodeFit } from '../../../cluster/needs/node-fit.ts'
+import {
+  checkNodeLabels,
+  findSelectedPool,
+  listCurrentNodes,
+  type SelectedPool,
+} from '../../../cluster/needs/node-labels.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
-import { getAtPath } from '../../../text/values/tree.ts'
-import { ruleExample } from '../../engine/example.ts'
-import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
-import { editValue, fix } from '../../engine/fixes.ts'
+import type { RuleContext } from '../../engine/rule.ts'
 import { addDefaultResources } from '../../../cluster/topology/resources/pod-resources.ts'
 import { getNamespaceLimits } from '../manifests/rendered-objects.ts'
-import type { Path } from '../../../text/json.ts'
 
 // This file finds out which nodes of the host cluster can run a workload (the control plane, etcd or
-// CoreDNS), and has the rule that reports when none can. The nodes are read from the output of kubectl.
+// CoreDNS), and says so in words that do not grow with the host. The nodes are read from kubectl's output.
 
-const maxListedNodes = 4
-
-// The examples of the rule share these settings. Their nodes are arm64, unless an example says otherwise.
-const amd64Only = { scheduling: { nodeSelector: { 'kubernetes.io/arch': 'amd64' } } }
-const amd64WithToleration = {
-  scheduling: { ...amd64Only.scheduling, tolerations: [{ key: 'dedicated', operator: 'Exists' }] },
-}
-const dedicatedTaint = { key: 'dedicated', effect: 'NoSchedule' } as const
-
-export const noNodeFitsRules: readonly Rule[] = [
-  {
-    id: 'no-node-fits',
-    severity: 'error',
-    requiredHostFacts: ['nodes'],
-    stops: 'its-pod',
-    title: 'No node can run these pods',
-    why: 'They stay Pending until a node accepts them and has enough CPU and memory.',
-    docs: ['https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/'],
-    check: (context) =>
-      listWorkloadsWithPaths(context).flatMap((workload) => checkSomeNodeFits(context, workload)),
-    examples: {
-      bad: [
-        nodesExample([buildExampleNode()], amd64Only),
-        nodesExample([buildExampleNode({ taints: [dedicatedTaint] })], {}),
-        nodesExample([buildExampleNode()], { resources: { requests: { cpu: '8' } } }),
-        ...[maxListedNodes, maxListedNodes + 1].map((length) =>
-          nodesExample(
-            Array.from({ length }, (_, index) => buildExampleNode({ name: `worker-${index + 1}` })),
-            amd64Only,
-          ),
-        ),
-      ],
-      good: [
-        nodesExample([buildExampleNode({ arch: 'amd64' })], amd64Only),
-        nodesExample(
-          [buildExampleNode(), buildExampleNode({ taints: [dedicatedTaint], arch: 'amd64' })],
-          amd64WithToleration,
-        ),
-        ruleExample.statefulSet(amd64Only),
-      ],
-    },
-  },
-]
-
-function checkSomeNodeFits(context: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
-  const fit = computeHostNodeFit(context, workload)
-  if (!fit || fit.fitting.length > 0 || workload.replicas === 0) return []
-  // Another rule reports settings that no node could ever satisfy.
-  if (hasContradictoryNodeRules(workload)) return []
-
-  const selectorPath = [...workload.schedulingPath, 'nodeSelector']
-  const hasUserSelector = getAtPath(context.overrides, selectorPath) !== undefined
-  let finding: RawFinding = {
-    paths: [findRequestPath(workload, fit) ?? (hasUserSelector ? selectorPath : workload.schedulingPath)],
-    message: t`No node can run the ${workload.podsDisplayName} (${describeUnfitNodes(fit)}).`,
-  }
-  // For CoreDNS, this is only a warning, because the API starts without DNS.
-  if (workload.name === 'CoreDNS') finding = { ...finding, severity: 'warning', stops: 'its-pod' }
-  if (hasUserSelector && wouldFitWithoutSelector(context, workload)) {
-    return [
-      {
-        ...finding,
-        paths: [selectorPath],
-        fix: fix.toConfirm(t`Remove the node selector`, editValue.unset(selectorPath)),
-      },
-    ]
-  }
-  return [finding]
-}
-
-/** If a node accepts the pods and is only too small, the request is the setting to change. */
-function findRequestPath(
-  { name, schedulingPath }: WorkloadWithPaths,
-  { lackingResource }: NodeFit,
-): Path | null {
-  const workloadPath = name === 'CoreDNS' ? schedulingPath : schedulingPath.slice(0, -1)
-  return lackingResource && [...workloadPath, 'resources', 'requests', lackingResource]
-}
-
-function wouldFitWithoutSelector({ host }: RuleContext, workload: WorkloadWithPaths): boolean {
-  if (!host) return false
-  const { nodeSelector: _, ...podSpec } = workload.podSpec
-  const fittingNodes = findFittingNodes(host, { ...workload, podSpec })?.fitting ?? []
-  return fittingNodes.length > 0
-}
+/** A list and the name of a pool get this many characters together, so that a message stays within 300. */
+const maxListLength = 120
 
 /**
  * Checks whether the pods of a workload run on the host cluster. All do, except CoreDNS when it runs on
@@ -121,11 +39,8 @@ export function runsOnHost({ values }: RuleContext, { name }: WorkloadWithPaths)
  */
 export function computeHostNodeFit(context: RuleContext, workload: WorkloadWithPaths): NodeFit | null {
   const { host } = context
-  if (!host?.nodes || hasAutomaticNodeProvisioning(host)) return null
-  const statedNodeCount = context.cluster.nodes
-  const contradictsStatedCount =
-    statedNodeCount !== null && statedNodeCount !== summariseHostCluster(host).nodes
-  if (contradictsStatedCount || !runsOnHost(context, workload)) return null
+  if (!host || !listCurrentNodes(context)) return null
+  if (hasAutomaticNodeProvisioning(host) || !runsOnHost(context, workload)) return null
   return findFittingNodes(host, addDefaultResources(workload, getNamespaceLimits(context).limitRanges))
 }
 
@@ -152,18 +67,79 @@ export function listFittingZones(
   return [...zones].toSorted()
 }
 
-/** Says why nodes cannot run the pods: `cordoned: worker-02; not ready: worker-03`. */
-export function describeUnfitNodes({ unfitNodesByReason }: NodeFit): string {
-  return [...unfitNodesByReason].map(([reason, nodes]) => `${reason}: ${formatNodeNames(nodes)}`).join('; ')
+/**
+ * Says why nodes cannot run the pods, the most frequent reason first: `cordoned: 3 nodes; not ready: n-4`.
+ * With a pool, the other nodes are left out. The text is empty if no node is left.
+ */
+export function describeUnfitNodes({ unfitNodesByReason }: NodeFit, pool: SelectedPool | null): string {
+  const poolNodes = pool && new Set(pool.nodes)
+  const reasons = [...unfitNodesByReason]
+    .map(([reason, nodes]) => ({ reason, nodes: nodes.filter((node) => poolNodes?.has(node) ?? true) }))
+    .filter(({ nodes }) => nodes.length > 0)
+    .toSorted((a, b) => b.nodes.length - a.nodes.length)
+  const texts = takeFirstItems(
+    reasons.map(({ reason, nodes }) => `${reason}: ${nameOrCountNodes(nodes)}`),
+    pool,
+  )
+  const otherCount = reasons.slice(texts.length).flatMap(({ nodes }) => nodes).length
+  return [...texts, ...(otherCount > 0 ? [t`other reasons: ${otherCount} more`] : [])].join('; ')
 }
 
-/** Returns a text such as `worker-01, worker-02`. */
-export function formatNodeNames(nodes: readonly HostNode[]): string {
-  const names = nodes
-    .slice(0, maxListedNodes)
-    .map(({ name }) => name)
-    .join(', ')
-  return nodes.length > maxListedNodes ? t`${names} and ${nodes.length - maxListedNodes} more` : names
+function nameOrCountNodes(nodes: readonly HostNode[]): string {
+  return nodes.length === 1 ? (nodes[0]?.name ?? '') : t`${nodes.length} nodes`
+}
+
+/** Takes the first item, and as many more as fit into a message. */
+function takeFirstItems(items: readonly string[], pool: SelectedPool | null): readonly string[] {
+  let length = pool?.names.join().length ?? 0
+  return items.filter((item, index) => (length += item.length + 2) <= maxListLength || index === 0)
+}
+
+/** Returns a text such as `data, general and 3 more`. */
+export function joinFirstItems(items: readonly string[], pool: SelectedPool | null = null): string {
+  const firstItems = takeFirstItems(items, pool)
+  const text = firstItems.join(', ')
+  return firstItems.length < items.length ? t`${text} and ${items.length - firstItems.length} more` : text
+}
+
+export const formatPoolName = ({ names }: SelectedPool): string => joinFirstItems(names)
+
+/** Says that the pods need more zones than their nodes are in, and which choice has narrowed the nodes. */
+export function describeZoneShortage(
+  context: RuleContext,
+  workload: WorkloadWithPaths,
+  { neededCount, zoneCount }: { readonly neededCount: number; readonly zoneCount: number },
+): (pods: string) => string {
+  // The zones have names only if the nodes were read from the host cluster.
+  const zoneNames = listFittingZones(context, workload)
+  const zones = zoneNames ? `${zoneCount} (${joinFirstItems(zoneNames)})` : zoneCount
+  const nodes = describeNarrowedNodes(context, workload)
+  return (pods) =>
+    nodes === null
+      ? t`The ${pods} need ${neededCount} zones, but the host cluster has ${zones}.`
+      : t`The ${pods} need ${neededCount} zones, but ${nodes} are in only ${zones}.`
+}
+
+/** Returns null if the pods can use all nodes, or if the nodes are not known. */
+function describeNarrowedNodes(context: RuleContext, workload: WorkloadWithPaths): string | null {
+  const fit = computeHostNodeFit(context, workload)
+  if (!fit || fit.unfitNodesByReason.size === 0) return null
+  const pool = findSelectedPool(context, workload)
+  if (pool) return t`the usable nodes of the pool ${formatPoolName(pool)}`
+  const selectors = listNodeLabelAlternatives(workload.podSpec)
+  const unselectedNodes = (context.host?.nodes ?? []).filter(
+    (node) => node.os !== 'windows' && selectors.every((labels) => checkNodeLabels(node, labels) === false),
+  )
+  if (unselectedNodes.length === 0) return t`the nodes that can run them`
+  return unselectedNodes.every(isSpotNode)
+    ? t`the usable nodes that are not spot nodes`
+    : t`the usable nodes that match their node selector and affinity`
+}
+
+/** Builds the two nodes of a GKE node pool, for the examples of rules. */
+export function buildExamplePool(name: string, fields: Partial<HostNode> = {}): readonly HostNode[] {
+  const labels = { 'cloud.google.com/gke-nodepool': name, ...fields.labels }
+  return [1, 2].map((number) => buildExampleNode({ ...fields, name: `${name}-${number}`, labels }))
 }
 
 /** Builds one node in each zone, for the examples of rules. */
@@ -186,11 +162,4 @@ export function buildExampleNode(fields: Partial<HostNode> = {}): HostNode {
     memory: '8Gi',
     ...fields,
   }
-}
-
-function nodesExample(
-  nodes: readonly HostNode[],
-  statefulSet: NonNullable<RuleExample['overrides']>,
-): RuleExample {
-  return { ...ruleExample.statefulSet(statefulSet), host: { nodes } }
 }

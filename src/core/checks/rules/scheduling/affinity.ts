@@ -7,12 +7,14 @@ import {
 } from '../../../cluster/topology/scheduling/scheduling.ts'
 import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import {
-  formatNodeNames,
+  formatPoolName,
   computeHostNodeFit,
   buildExampleNodePerZone,
   describeUnfitNodes,
-  listFittingZones,
+  describeZoneShortage,
 } from '../host-cluster/host-nodes.ts'
+import { findSelectedPool } from '../../../cluster/needs/node-labels.ts'
+import { nameAffectedPods, type PodsFinding } from '../../engine/same-cause.ts'
 import type { Rule, RuleContext, RawFinding, RuleExample } from '../../engine/rule.ts'
 import { buildMakePreferredFix, tryBuildSpreadOrMoreNodesFix } from './node-shortage-fixes.ts'
 import { countFittingNodes, getPendingPodsSeverity, countFittingZones } from './worst-placement.ts'
@@ -47,10 +49,11 @@ export const antiAffinityNodeCountRules: readonly Rule[] = [
     title: 'Too few nodes for required anti-affinity',
     why: 'A pod without a node of its own stays Pending. An etcd cluster that lacks a member may not survive another failure.',
     docs: [schedulingDocs],
-    check: (context) => [
-      ...listRequiredAntiAffinity(context, hostnameKey).flatMap((term) => checkNodeCount(context, term)),
-      ...listRequiredAntiAffinity(context, zoneKey).flatMap((term) => checkZoneCount(context, term)),
-    ],
+    check: (context) =>
+      nameAffectedPods([
+        ...listRequiredAntiAffinity(context, hostnameKey).flatMap((term) => checkNodeCount(context, term)),
+        ...listRequiredAntiAffinity(context, zoneKey).flatMap((term) => checkZoneCount(context, term)),
+      ]),
     examples: {
       bad: [
         { ...podPerNodeExample({ replicas: 3 }), cluster: { nodes: 2 } },
@@ -131,7 +134,7 @@ function listRequiredAntiAffinity(context: RuleContext, topologyKey: string): re
     .filter((term) => term.topologyKey === topologyKey && isSelectingOwnPods(term))
 }
 
-function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly RawFinding[] {
+function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly PodsFinding[] {
   const { workload } = term
   // Pods that are pinned to one node can use only that node, so the count is then at most 1.
   const usableNodeCount = countFittingNodes(context, workload)
@@ -144,8 +147,9 @@ function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly RawF
   if (workload.replicas <= certainNodeCount) return []
 
   const finding = {
+    workload,
     paths: [term.path, workload.replicasPath],
-    message: describeNodeShortage(context, workload, usableNodeCount),
+    describe: describeNodeShortage(context, workload, usableNodeCount),
   }
   // With `missingFact`, the user is asked for the number of nodes before the finding is shown.
   if (isCountUnknown) return [{ ...finding, missingFact: 'nodes' }]
@@ -157,27 +161,35 @@ function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly RawF
   return [{ ...finding, fix: spreadOrMoreNodesFix, alternatives: [makePreferredFix] }]
 }
 
+/** Only a shortage of real nodes is worded so that it can be said once for several components. */
 function describeNodeShortage(
   context: RuleContext,
   workload: WorkloadWithPaths,
   nodeCount: number | null,
-): string {
+): PodsFinding['describe'] {
   const { replicas, podsDisplayName } = workload
   const pinnedNode = findPinnedNodeName(workload)
   if (pinnedNode !== null)
-    return t`${replicas} ${podsDisplayName} need a node each, but are pinned to ${pinnedNode}.`
-  const nodeFit = computeHostNodeFit(context, workload)
+    return () => t`${replicas} ${podsDisplayName} need a node each, but are pinned to ${pinnedNode}.`
   if (nodeCount === null)
-    return t`${replicas} ${podsDisplayName} need ${replicas} nodes: with fewer, some stay Pending.`
-  const shortage =
-    nodeFit && nodeFit.unfitNodesByReason.size > 0
-      ? t`${replicas} ${podsDisplayName} need a node each, but only ${formatNodeNames(nodeFit.fitting)} can run them (${describeUnfitNodes(nodeFit)}).`
-      : t`${replicas} ${podsDisplayName} need a node each, but the host cluster has only ${nodeCount}.`
+    return () => t`${replicas} ${podsDisplayName} need ${replicas} nodes: with fewer, some stay Pending.`
+  const nodeFit = computeHostNodeFit(context, workload)
   // A cluster autoscaler leaves no sign on the nodes that were read.
-  return nodeFit ? `${shortage} ${t`Pods stay Pending unless nodes are added.`}` : shortage
+  const effect = nodeFit ? ` ${t`Pods stay Pending unless nodes are added.`}` : ''
+  if (!nodeFit || nodeFit.unfitNodesByReason.size === 0)
+    return () =>
+      t`${replicas} ${podsDisplayName} need a node each, but the host cluster has only ${nodeCount}.` + effect
+
+  const pool = findSelectedPool(context, workload)
+  const reasons = describeUnfitNodes(nodeFit, pool)
+  const count = reasons === '' ? nodeCount : `${nodeCount} (${reasons})`
+  return (pods) =>
+    (pool
+      ? t`The ${pods} need ${replicas} nodes, but the pool ${formatPoolName(pool)} offers only ${count}.`
+      : t`The ${pods} need ${replicas} nodes, but can use only ${count}.`) + effect
 }
 
-function checkZoneCount(context: RuleContext, { workload, path }: AffinityTerm): readonly RawFinding[] {
+function checkZoneCount(context: RuleContext, { workload, path }: AffinityTerm): readonly PodsFinding[] {
   const zoneCount = countFittingZones(context, workload)
   // The count is 0 both if the host cluster has no zones, and if their number is unknown.
   const hasKnownZones = zoneCount > 0
@@ -186,11 +198,8 @@ function checkZoneCount(context: RuleContext, { workload, path }: AffinityTerm):
   const hasNodeWithoutZone = computeHostNodeFit(context, workload)?.fitting.some(({ zone }) => !zone)
   if (hasNodeWithoutZone) return []
 
-  // The zones have names only if the nodes were read from the host cluster.
-  const zoneNames = listFittingZones(context, workload)
-  const zonesText = zoneNames ? `${zoneCount} (${zoneNames.join(', ')})` : zoneCount
-  const message = t`The ${workload.podsDisplayName} need ${workload.replicas} zones, but the host cluster has ${zonesText}.`
-  return [{ paths: [path, workload.replicasPath], message }]
+  const describe = describeZoneShortage(context, workload, { neededCount: workload.replicas, zoneCount })
+  return [{ workload, paths: [path, workload.replicasPath], describe }]
 }
 
 function checkUpdateOnSingleNode(context: RuleContext): readonly RawFinding[] {

@@ -1,6 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
 import { cloudDiskDrivers } from '../../../chart/facts/disks.ts'
 import { getPoolLabel } from '../../../chart/facts/node-labels.ts'
+import type { Taint } from '../../../cluster/host/host-facts.ts'
+import { buildToleration } from '../../../cluster/host/node-pools.ts'
 import type { LabelRequirement } from '../../../cluster/needs/check.ts'
 import { isTolerated } from '../../../cluster/needs/node-fit.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
@@ -12,8 +14,9 @@ import { getDnsLocation, tenantNodeSelectorPath } from '../../../cluster/topolog
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { read, setAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { editList, editValue, fix } from '../../engine/fixes.ts'
-import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
+import { editValue, fix } from '../../engine/fixes.ts'
+import { nameAffectedPods, type PodsFinding } from '../../engine/same-cause.ts'
+import type { Fix, RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
 import { corednsExample } from '../dns/coredns.ts'
 import { runsOnHost } from '../host-cluster/host-nodes.ts'
 import { findConfiningSettingPath } from './node-pools.ts'
@@ -27,7 +30,6 @@ const computeClassLabel = getPoolLabel('gke', { isAutoMode: true })
 const corednsSelectorPath = [...valuePaths.coredns, 'deployment', 'nodeSelector']
 
 const systemPoolTaint = { key: 'CriticalAddonsOnly', effect: 'NoSchedule' }
-const systemPoolToleration = { ...systemPoolTaint, operator: 'Exists' }
 const firstMinorWithCorednsTolerations = 21
 /** Only the predefined compute classes, such as `Balanced`, start with a capital. */
 const predefinedClassPattern = /^[A-Z]/
@@ -41,15 +43,12 @@ const systemPoolRule: Rule = {
   title: 'The node pool "system" has a taint',
   why: 'EKS Auto Mode reserves its built-in pool "system" for critical add-ons. A Karpenter pool of your own with that name may have no taint.',
   docs: ['https://docs.aws.amazon.com/eks/latest/userguide/set-builtin-node-pools.html'],
-  check(context) {
-    const mayBeEks = (context.cluster.platform ?? 'eks') === 'eks'
-    // Auto Mode is recognised by its disk driver, if the drivers were read.
-    const mayBeAutoMode = context.host?.csiDrivers?.includes(cloudDiskDrivers.ebsAutoMode) ?? true
-    if (!mayBeEks || !mayBeAutoMode) return []
-    return listWorkloadsWithPaths(context)
-      .filter((workload) => workload.replicas > 0 && runsOnHost(context, workload))
-      .flatMap((workload) => checkSystemPool(context, workload))
-  },
+  check: (context) =>
+    nameAffectedPods(
+      listWorkloadsWithPaths(context)
+        .filter((workload) => workload.replicas > 0 && runsOnHost(context, workload))
+        .flatMap((workload) => checkSystemPool(context, workload)),
+    ),
   examples: {
     bad: [
       eksExample(systemPoolScheduling),
@@ -59,7 +58,7 @@ const systemPoolRule: Rule = {
       corednsExample({ deployment: systemPoolScheduling }),
     ],
     good: [
-      eksExample({ ...systemPoolScheduling, tolerations: [systemPoolToleration] }),
+      eksExample({ ...systemPoolScheduling, tolerations: [buildToleration(systemPoolTaint)] }),
       eksExample({ ...systemPoolScheduling, tolerations: [{ operator: 'Exists' }] }),
       eksExample({ nodeSelector: { [autoModePoolLabel]: 'general-purpose' } }),
       eksExample({ nodeSelector: { 'eks.amazonaws.com/nodegroup': 'system' } }),
@@ -94,32 +93,51 @@ const computeClassRule: Rule = {
 
 export const automaticPoolRules: readonly Rule[] = [systemPoolRule, computeClassRule]
 
-/** Reports a workload that can run only in the pool `system`, but does not tolerate its taint. */
-function checkSystemPool(context: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
+/** Checks whether a workload can run only in a pool that may be the pool `system` of EKS Auto Mode. */
+export function isInEksSystemPool({ cluster, host }: RuleContext, { podSpec }: WorkloadWithPaths): boolean {
+  const mayBeEks = (cluster.platform ?? 'eks') === 'eks'
+  // Auto Mode is recognised by its disk driver, if the drivers were read.
+  const mayBeAutoMode = host?.csiDrivers?.includes(cloudDiskDrivers.ebsAutoMode) ?? true
   // Each alternative is the node selector together with one term of the node affinity. A node must meet all
   // requirements of one alternative. There is always at least one alternative.
-  const alternatives = listNodeLabelAlternatives(workload.podSpec)
-  const isConfinedToPool = alternatives.every((requirements) => requirements.some(requiresSystemPool))
-  if (!isConfinedToPool) return []
+  const alternatives = listNodeLabelAlternatives(podSpec)
+  return mayBeEks && mayBeAutoMode && alternatives.every((labels) => labels.some(requiresSystemPool))
+}
+
+/** Reports a workload that can run only in the pool `system`, but does not tolerate its taint. */
+function checkSystemPool(context: RuleContext, workload: WorkloadWithPaths): readonly PodsFinding[] {
+  if (!isInEksSystemPool(context, workload)) return []
   const tolerations = read.objectList(workload.podSpec, ['tolerations'])
   if (isTolerated(systemPoolTaint, tolerations)) return []
 
   const ownSettingPath = findConfiningSettingPath(context.values, workload.schedulingPath, requiresSystemPool)
-  // If no setting of its own confines the workload, it is CoreDNS, which also gets the node selector of the
-  // tenants' pods.
-  const causePath = ownSettingPath ?? tenantNodeSelectorPath
-  let finding: RawFinding = {
-    paths: [causePath],
-    message: t`With EKS Auto Mode, the ${workload.podsDisplayName} stay Pending: they do not tolerate CriticalAddonsOnly. Choose another pool, or tolerate the taint.`,
-  }
-  if (context.cluster.platform === null) finding = { ...finding, missingFact: 'platform' }
+  const tolerateFix = buildTolerateFix(context, workload, systemPoolTaint)
+  return [
+    {
+      workload,
+      // If no setting of its own confines the workload, it is CoreDNS, which also gets the node selector of
+      // the tenants' pods.
+      paths: [ownSettingPath ?? tenantNodeSelectorPath],
+      fieldPath: [...workload.schedulingPath, 'tolerations', 'TAINT'],
+      describe: (pods) =>
+        t`With EKS Auto Mode, the ${pods} stay Pending: they do not tolerate CriticalAddonsOnly. Choose another pool, or tolerate the taint.`,
+      ...(context.cluster.platform === null && { missingFact: 'platform' }),
+      ...(tolerateFix && { fix: tolerateFix }),
+    },
+  ]
+}
 
-  const canSetTolerations =
-    workload.name !== 'CoreDNS' || context.chartMinor >= firstMinorWithCorednsTolerations
-  if (!canSetTolerations) return [finding]
-  const tolerationsPath = [...workload.schedulingPath, 'tolerations']
-  const tolerationEdit = editList.append(context, tolerationsPath, systemPoolToleration)
-  return [{ ...finding, fix: fix.toConfirm(t`Tolerate the taint`, tolerationEdit) }]
+/** Returns null if the chart has no tolerations for the workload. */
+export function buildTolerateFix(
+  context: RuleContext,
+  workload: WorkloadWithPaths,
+  taint: Taint,
+): Fix | null {
+  if (workload.name === 'CoreDNS' && context.chartMinor < firstMinorWithCorednsTolerations) return null
+  const path = [...workload.schedulingPath, 'tolerations']
+  // The form takes the first toleration for that of the pool.
+  const tolerations = [buildToleration(taint), ...read.list(context.values, path)]
+  return fix.toConfirm(t`Tolerate the taint`, editValue.set(path, tolerations))
 }
 
 function requiresSystemPool({ key, operator, values }: LabelRequirement): boolean {

@@ -1,7 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
-import { canBePoolLabel, spotLabels } from '../../../chart/facts/node-labels.ts'
+import { canBePoolLabel, isOnDemandPoolLabel, spotLabels } from '../../../chart/facts/node-labels.ts'
 import type { LabelRequirement } from '../../../cluster/needs/check.ts'
 import { hasContradictoryNodeRules } from '../../../cluster/needs/node-fit.ts'
+import { findSelectedPool, isPoolRequirement } from '../../../cluster/needs/node-labels.ts'
+import { isSpotNode } from '../../../cluster/host/node-pools.ts'
 import { affinityListKeys } from '../../../cluster/topology/scheduling/anti-affinity.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import {
@@ -13,7 +15,12 @@ import type { JsonObject, Path } from '../../../text/json.ts'
 import { read, setAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { runsOnHost } from '../host-cluster/host-nodes.ts'
+import {
+  buildExamplePool,
+  computeHostNodeFit,
+  formatPoolName,
+  runsOnHost,
+} from '../host-cluster/host-nodes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   labelsToRequirements,
@@ -31,6 +38,8 @@ const etcdSchedulingPath = [...valuePaths.etcdStatefulSet, 'scheduling']
 // Data for the examples of the rules.
 const systemPoolScheduling = { nodeSelector: { pool: 'system' } }
 const spotScheduling = { nodeSelector: { 'cloud.google.com/gke-spot': 'true' } }
+const spotPoolNodes = buildExamplePool('batch', { labels: spotScheduling.nodeSelector })
+const mixedHost = { nodes: [...spotPoolNodes, ...buildExamplePool('general')] }
 const karpenterSpotLabels = { 'karpenter.sh/capacity-type': 'spot' }
 
 export const nodePoolRules: readonly Rule[] = [
@@ -94,11 +103,14 @@ export const nodePoolRules: readonly Rule[] = [
         sqliteExample(spotScheduling),
         deployedEtcdExample({ controlPlane: {}, etcd: spotScheduling }),
         sqliteExample(buildCapacityAffinity('In', 'spot')),
+        { ...sqliteExample({ nodeSelector: { 'cloud.google.com/gke-nodepool': 'batch' } }), host: mixedHost },
+        { ...sqliteExample({}), host: { nodes: spotPoolNodes } },
       ],
       good: [
         sqliteExample(systemPoolScheduling),
         deployedEtcdExample({ controlPlane: spotScheduling, etcd: {} }),
         sqliteExample(buildCapacityAffinity('NotIn', 'spot')),
+        { ...sqliteExample({}), host: mixedHost },
         { ...sqliteExample(spotScheduling), cluster: { intent: 'staging' } },
         {
           cluster: { intent: 'production' },
@@ -216,13 +228,29 @@ function checkAffinitySize({
   ]
 }
 
-function checkStoreOnSpotNodes({ values, topology, cluster }: RuleContext): readonly RawFinding[] {
+function checkStoreOnSpotNodes(context: RuleContext): readonly RawFinding[] {
+  const { values, topology, cluster } = context
   if (cluster.intent !== 'production' || topology.store.startsWith('external')) return []
   const storeSchedulingPath = topology.hasEtcdStatefulSet ? etcdSchedulingPath : controlPlaneSchedulingPath
   const spotSettingPath = findConfiningSettingPath(values, storeSchedulingPath, requiresSpotNodes)
-  if (!spotSettingPath) return []
   const message = t`The API will be unavailable when these spot nodes are reclaimed. Use on-demand nodes in production.`
-  return [{ paths: [spotSettingPath], message }]
+  if (spotSettingPath) return [{ paths: [spotSettingPath], message }]
+
+  const storeName = topology.hasEtcdStatefulSet ? 'etcd' : 'control plane'
+  const store = listWorkloadsWithPaths(context).find(({ name }) => name === storeName)
+  if (!store) return []
+  const pool = findSelectedPool(context, store)
+  // On a host that adds nodes, only a node group keeps the kind of its present nodes.
+  const groupNodes = pool && !isOnDemandPoolLabel(pool.labelKey) ? pool.nodes : []
+  const nodes = computeHostNodeFit(context, store)?.fitting ?? groupNodes
+  if (nodes.length === 0 || !nodes.every(isSpotNode)) return []
+  const poolPath = pool && findConfiningSettingPath(values, storeSchedulingPath, isPoolRequirement)
+  if (!poolPath) {
+    const cause = t`Only spot nodes can run the ${store.podsDisplayName}.`
+    return [{ paths: [[...storeSchedulingPath, 'nodeSelector']], message: `${cause} ${message}` }]
+  }
+  const cause = t`All usable nodes of the pool ${formatPoolName(pool)} are spot nodes.`
+  return [{ paths: [poolPath], fieldPath: [...poolPath, 'POOL'], message: `${cause} ${message}` }]
 }
 
 function requiresSpotNodes({ key, operator, values: allowedValues }: LabelRequirement): boolean {

@@ -21,11 +21,12 @@ export function buildMakePreferredFix(context: RuleContext, term: AffinityTerm):
   const antiAffinityPath = term.path.slice(0, -2)
   const preferredPath = [...antiAffinityPath, affinityListKeys.preferred]
   const newEntry = { weight: maxPreferenceWeight, podAffinityTerm: term.listEntry }
-  return fix.toConfirm(
+  const preferredFix = fix.toConfirm(
     getMakePreferredFixTitle(term.workload),
     buildRemoveTermEdit(context, term),
     editValue.set(preferredPath, [...read.list(context.values, preferredPath), newEntry]),
   )
+  return { ...preferredFix, shortTitle: t`Prefer different nodes` }
 }
 
 function getMakePreferredFixTitle({ name }: WorkloadWithPaths): string {

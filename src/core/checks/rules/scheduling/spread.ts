@@ -9,9 +9,15 @@ import { matchesLabelSelector } from '../../../cluster/topology/scheduling/selec
 import { isObject, type JsonObject } from '../../../text/json.ts'
 import { getAtPath, read, setAtPath, unsetAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import { computeHostNodeFit, buildExampleNodePerZone, listFittingZones } from '../host-cluster/host-nodes.ts'
+import {
+  computeHostNodeFit,
+  buildExampleNodePerZone,
+  describeZoneShortage,
+  listFittingZones,
+} from '../host-cluster/host-nodes.ts'
 import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
+import { nameAffectedPods, type PodsFinding } from '../../engine/same-cause.ts'
 import { choosePodSelectorLabels } from './keep-apart.ts'
 import { formatSelectorForMessage } from '../../engine/wording.ts'
 import {
@@ -67,13 +73,13 @@ export const spreadConstraintRules: readonly Rule[] = [
     check(context) {
       const zoneConstraints = listStrictZoneConstraints(context)
       const nodeConstraints = listStrictConstraints(context, 'kubernetes.io/hostname')
-      return [
+      return nameAffectedPods([
         ...zoneConstraints.flatMap((constraint) => checkZoneCount(context, constraint)),
         ...nodeConstraints.flatMap((constraint) => checkNodeCount(context, constraint)),
         ...zoneConstraints
           .filter(({ workload }) => hasConflictingPlacementRules(context, workload))
           .map((constraint) => reportUnevenZones(context, constraint)),
-      ]
+      ])
     },
     examples: {
       bad: [
@@ -193,29 +199,28 @@ function checkZoneFailure(context: RuleContext, constraint: SpreadConstraint): r
   return [{ paths: [constraint.path], message, fix: buildScheduleAnywayFix(context, constraint) }]
 }
 
-function checkZoneCount(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
+function checkZoneCount(context: RuleContext, constraint: SpreadConstraint): readonly PodsFinding[] {
   const { workload, path } = constraint
   const zoneCount = countFittingZones(context, workload)
   // The count is 0 if there are no zones, or their number is unknown. `spread-zone-label-missing` covers
   // both.
   if (zoneCount === 0) return []
   if (!hasTooFewDomains(constraint, zoneCount)) return []
-  // The names are null if the user has only stated a number of zones.
-  const zoneNames = listFittingZones(context, workload)
-  const zonesText = zoneNames ? `${zoneCount} (${zoneNames.join(', ')})` : zoneCount
-  const message = t`The ${workload.podsDisplayName} need ${readMinDomains(constraint)} zones, but the host cluster has ${zonesText}.`
-  return [{ paths: [path], message, fix: buildScheduleAnywayFix(context, constraint) }]
+  const neededCount = readMinDomains(constraint)
+  const describe = describeZoneShortage(context, workload, { neededCount, zoneCount })
+  return [{ workload, paths: [path], describe, fix: buildScheduleAnywayFix(context, constraint) }]
 }
 
-function checkNodeCount(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
+function checkNodeCount(context: RuleContext, constraint: SpreadConstraint): readonly PodsFinding[] {
   const { workload, path } = constraint
   const nodeCount = countFittingNodes(context, workload)
   const isNodeCountUnknown = nodeCount === null
   // If no node fits at all, another rule reports that.
   if (isNodeCountUnknown || nodeCount === 0) return []
   if (!hasTooFewDomains(constraint, nodeCount)) return []
-  const message = t`The ${workload.podsDisplayName} need ${readMinDomains(constraint)} nodes, but only ${nodeCount} can run them.`
-  return [{ paths: [path], message, fix: buildScheduleAnywayFix(context, constraint) }]
+  const describe = (pods: string): string =>
+    t`The ${pods} need ${readMinDomains(constraint)} nodes, but only ${nodeCount} can run them.`
+  return [{ workload, paths: [path], describe, fix: buildScheduleAnywayFix(context, constraint) }]
 }
 
 /**
@@ -248,10 +253,14 @@ const hasConflictingPlacementRules = cachePerWorkload((context, workload): boole
  * conflict on uneven zones. For example, 5 pods that need a node each cannot spread evenly over zones of 1, 1
  * and 3 nodes.
  */
-function reportUnevenZones(context: RuleContext, constraint: SpreadConstraint): RawFinding {
+function reportUnevenZones(context: RuleContext, constraint: SpreadConstraint): PodsFinding {
   const { workload, path } = constraint
-  const message = t`A zone has too few nodes for its share of the ${workload.podsDisplayName}, so some stay Pending.`
-  return { paths: [path], message, fix: buildScheduleAnywayFix(context, constraint) }
+  return {
+    workload,
+    paths: [path],
+    describe: (pods) => t`A zone has too few nodes for its share of the ${pods}, so some stay Pending.`,
+    fix: buildScheduleAnywayFix(context, constraint),
+  }
 }
 
 function checkSelector(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
@@ -310,7 +319,7 @@ function buildScheduleAnywayFix(context: RuleContext, { path, rawConstraint }: S
     const keptFields = unsetAtPath(rawConstraint, ['minDomains'])
     changedConstraint = setAtPath(keptFields, ['whenUnsatisfiable'], 'ScheduleAnyway')
   }
-  return fix.toConfirm(t`Use ScheduleAnyway`, editList.replace(context, path, changedConstraint))
+  return fix.toConfirm(t`Make the spread Preferred`, editList.replace(context, path, changedConstraint))
 }
 
 function buildSelectOwnPodsFix(context: RuleContext, constraint: SpreadConstraint): Fix {

@@ -221,7 +221,9 @@ function explainShortage({
   neededNodeCount,
   roomlessPodCount,
   isAssumed,
+  hasEmptyPool,
 }: NodeShortage): string {
+  if (isAssumed && hasEmptyPool) return t`These pods wait until an autoscaler adds nodes to their pool.`
   if (isAssumed) return t`The taints are assumed from the roles of the nodes, and were not read.`
   const wouldMoreNodesHelp = neededNodeCount !== null
   const waitNote = wouldMoreNodesHelp
