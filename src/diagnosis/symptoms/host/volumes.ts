@@ -1,6 +1,6 @@
 import { buildSyncerLogCommand } from '../commands.ts'
 import { componentOutsideVcluster, componentsInAndOutsideVcluster } from '../shared-conditions.ts'
-import type { Symptom, VclusterRole } from '../symptom.ts'
+import type { Cause, RepairStep, Symptom, VclusterRole } from '../symptom.ts'
 import { combineAlternatives } from '../../regexp-parts.ts'
 
 // The known messages that appear when a node cannot attach or mount a volume.
@@ -52,6 +52,37 @@ const otherMountFailurePattern =
 const missingMountProgramPattern = new RegExp(
   String.raw`helper program|wrong fs type|(?:mount\.nfs|iscsiadm).{0,${maxGapLength}}not found|driver name \S+ not found`,
 )
+
+/** The scheduler names these rules only for nodes that have passed its check of the volume. */
+const antiAffinityPattern = /didn't (?:match pod|satisfy existing pods) anti-affinity rules/
+const topologySpreadPattern = /didn't match pod topology spread constraints/
+
+/** A cause for a hard scheduling rule that keeps a pod of vCluster from its intact volume. */
+const defineBlockingRuleCause = (
+  cause: Pick<
+    Cause,
+    'title' | 'supportingPatterns' | 'supportingPatternStrength' | 'excludingPatterns' | 'outputIfConfirmed'
+  >,
+  relaxation: RepairStep,
+  ...laterSteps: readonly RepairStep[]
+): Cause => ({
+  ...cause,
+  appliesToComponents: ['control-plane', 'etcd'],
+  lintRuleId: 'placement-changed',
+  checkCommand: listVolumePlacesCommand,
+  warningText: 'While the volume is intact, do not delete its claim, and do not replace the member.',
+  steps: [
+    {
+      text: 'Back up first, if the store still runs. The next step restarts the pods, and etcd may briefly lose its quorum.',
+      runbook: 'back-up',
+    },
+    { ...relaxation, editsValuesFile: true, commands: ['apply'] },
+    ...laterSteps,
+  ],
+})
+
+const listVolumePlacesCommand =
+  'kubectl get persistentvolumes --output=custom-columns=CLAIM:.spec.claimRef.name,ONLY_ON:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values'
 
 /**
  * Source: the code of Kubernetes, and the manuals of its providers.
@@ -195,8 +226,7 @@ export const volumeSymptoms: readonly Symptom[] = [
           'controlPlane.statefulSet.scheduling.affinity',
         ],
         lintRuleId: 'placement-changed',
-        checkCommand:
-          'kubectl get persistentvolumes --output=custom-columns=CLAIM:.spec.claimRef.name,ONLY_ON:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values',
+        checkCommand: listVolumePlacesCommand,
         outputIfConfirmed: 'ONLY_ON names a node or zone that is missing, full or excluded.',
         warningText: 'Never remove the volume claim to get the pod running: it holds the data.',
         steps: [
@@ -205,9 +235,47 @@ export const volumeSymptoms: readonly Symptom[] = [
           },
         ],
       },
+      defineBlockingRuleCause(
+        {
+          title: 'Required anti-affinity keeps the pod from the node of its volume',
+          supportingPatterns: [antiAffinityPattern],
+          supportingPatternStrength: 'very-strong',
+          outputIfConfirmed: 'Two volumes are ONLY_ON the same node, or a zone has more volumes than nodes.',
+        },
+        {
+          text: 'Make the anti-affinity of this component Preferred again. For a volume of a zone, another node there helps too.',
+        },
+      ),
+      defineBlockingRuleCause(
+        {
+          title: 'A required topology spread keeps the pod from the zone of its volume',
+          supportingPatterns: [topologySpreadPattern],
+          supportingPatternStrength: 'very-strong',
+          outputIfConfirmed: 'Two volumes are ONLY_ON the same node or zone.',
+        },
+        { text: 'Make the topology spread of this component Preferred (ScheduleAnyway) again.' },
+      ),
+      defineBlockingRuleCause(
+        {
+          title: 'The node selector or node affinity may exclude the node of the volume',
+          supportingPatterns: [/didn't match Pod's node affinity\/selector/],
+          // The node of the volume is then more likely to be out of service.
+          excludingPatterns: [/were unschedulable|untolerated taint \{node\.kubernetes\.io/],
+          outputIfConfirmed:
+            'ONLY_ON names a node or zone that still exists, but that the labels or tolerations in the values exclude.',
+        },
+        {
+          text: 'Go back to the node selector, node affinity and tolerations with which this component ran.',
+        },
+        {
+          text: 'If the node or zone of the volume is gone instead, add a node there. Replace an etcd member only if its volume is lost.',
+          runbook: 'failures',
+        },
+      ),
       {
         title: 'The volume of an etcd member is out of reach',
         supportingPatterns: [etcdMemberMentionPattern],
+        excludingPatterns: [antiAffinityPattern, topologySpreadPattern],
         // The steps below take their commands from the runbook. Commands that change something stay hidden
         // until the user pastes output that shows a healthy member.
         proofPatternForRepairCommands: healthyEtcdMemberPattern.source,
