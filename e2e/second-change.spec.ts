@@ -88,3 +88,39 @@ test('a new memory limit in one file takes three steps', async ({ wizard, page }
   await page.getByText('Optional: back up first').click()
   await expect(titles).toContainText(['Check what runs', 'Back up'])
 })
+
+const pinnedRelease = `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: maple, namespace: maple}
+spec:
+  chart: {spec: {chart: vcluster, version: 0.35.3}}
+  values:
+    controlPlane:
+      distro: {k8s: {image: {tag: v1.32.1}}}
+      statefulSet: {highAvailability: {replicas: 3}}
+      backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3}}}}}
+`
+
+test('a stricter rule asks first, and optional upgrades have their own download', async ({
+  wizard,
+  page,
+}) => {
+  await wizard.open('open')
+  await page
+    .getByLabel('Choose files')
+    .setInputFiles({ name: 'maple.yaml', mimeType: '', buffer: Buffer.from(pinnedRelease) })
+  await expect(wizard.heading).toHaveText('Changes to "maple"')
+  await page.getByRole('combobox', { name: 'Target version' }).selectOption('0.36')
+  await wizard.step('Scheduling')
+  await page
+    .locator('[data-severity]', { hasText: 'etcd members' })
+    .getByRole('button', { name: 'Require different nodes' })
+    .click()
+  await expect(page.getByRole('dialog')).toContainText('the node or zone of its volume')
+  await page.getByRole('dialog').getByRole('button', { name: 'Apply' }).click()
+  await wizard.step('Apply')
+  await expect(page.getByRole('heading', { name: 'Check that nodes match the volumes' })).toBeVisible()
+  expect((await downloadBy(page, /^Download maple.yaml/)).buffer.toString()).toContain('v1.32.1')
+  await page.getByText('Optional, afterwards').click()
+  expect((await downloadBy(page, /^Download the optional upgrades/)).name).toMatch(/optional-files\.zip$/)
+})

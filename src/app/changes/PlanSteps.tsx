@@ -19,10 +19,12 @@ interface PlanStepsProps {
   readonly steps: readonly PlanStep[]
   /** The steps use the changed file, and the patch is the alternative. */
   readonly isFileFirst: boolean
+  /** The optional upgrades have files, which the main download leaves out. */
+  readonly hasOptionalDownload: boolean
 }
 
 /** Shows the required steps. The steps for recovery and the optional ones are in collapsed sections. */
-export function PlanSteps({ steps, isFileFirst }: PlanStepsProps): React.JSX.Element {
+export function PlanSteps({ steps, isFileFirst, hasOptionalDownload }: PlanStepsProps): React.JSX.Element {
   const optionalBackup = steps.find(({ id, isOptional }) => id === 'back-up' && isOptional)
   const upgradeSteps = steps.filter((step) => !isRecoveryStep(step) && step !== optionalBackup)
   const requiredSteps = upgradeSteps.filter(({ isOptional }) => !isOptional)
@@ -41,7 +43,9 @@ export function PlanSteps({ steps, isFileFirst }: PlanStepsProps): React.JSX.Ele
         steps={joinsFirstSteps ? joinCheckAndEdit(convert(requiredSteps)) : convert(requiredSteps)}
       />
       <CollapsedSteps title={t`If it goes wrong`} steps={convert(steps.filter(isRecoveryStep))} />
-      <CollapsedSteps title={t`Optional, afterwards`} steps={convert(optionalSteps)} />
+      <CollapsedSteps title={t`Optional, afterwards`} steps={convert(optionalSteps)}>
+        {hasOptionalDownload && <OptionalDownloadButton isFileFirst={isFileFirst} />}
+      </CollapsedSteps>
     </>
   )
 }
@@ -55,13 +59,15 @@ function joinCheckAndEdit(steps: readonly CommandStep[]): readonly CommandStep[]
 interface CollapsedStepsProps {
   readonly title: string
   readonly steps: readonly CommandStep[]
+  readonly children?: React.ReactNode
 }
 
-function CollapsedSteps({ title, steps }: CollapsedStepsProps): React.JSX.Element | null {
+function CollapsedSteps({ title, steps, children }: CollapsedStepsProps): React.JSX.Element | null {
   if (steps.length === 0) return null
   return (
     <details className={styles['folded']}>
       <summary>{title}</summary>
+      {children}
       <CommandSteps steps={steps} />
     </details>
   )
@@ -75,7 +81,11 @@ function toCommandStep(step: PlanStep, isFileFirst: boolean): CommandStep {
   return {
     title: formatStepTitle(step),
     parts: editsValues(step) ? [...parts, messages.laterStepsDependOnEdit()] : parts,
-    aside: isPatchStep ? <OtherDownloadLink isFileFirst={isFileFirst} /> : noteElement,
+    aside: isPatchStep ? (
+      <OtherDownloadLink isFileFirst={isFileFirst} isOptional={step.isOptional === true} />
+    ) : (
+      noteElement
+    ),
   }
 }
 
@@ -98,10 +108,24 @@ function appliesPatchFile({ id, blocks }: PlanStep): boolean {
   return id.startsWith('edit-files') && !blocks.some((block) => block.kind === 'list')
 }
 
-function OtherDownloadLink({ isFileFirst }: Pick<PlanStepsProps, 'isFileFirst'>): React.JSX.Element {
+function OptionalDownloadButton({ isFileFirst }: Pick<PlanStepsProps, 'isFileFirst'>): React.JSX.Element {
+  const download = isFileFirst ? downloadChangedUserFiles : downloadUserFilePatches
+  return (
+    <p>
+      <Button size="small" icon="download" onClick={() => void download({ isOptional: true })}>
+        {t`Download the optional upgrades`}
+      </Button>
+    </p>
+  )
+}
+
+function OtherDownloadLink({
+  isFileFirst,
+  isOptional,
+}: Pick<PlanStepsProps, 'isFileFirst'> & { readonly isOptional: boolean }): React.JSX.Element {
   const download = isFileFirst ? downloadUserFilePatches : downloadChangedUserFiles
   return (
-    <Button variant="link" onClick={() => void download()}>
+    <Button variant="link" onClick={() => void download({ isOptional })}>
       {isFileFirst ? t`Download a Git patch instead` : t`Download the files instead`}
     </Button>
   )

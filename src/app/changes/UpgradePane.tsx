@@ -204,7 +204,11 @@ function PlanBody({ analysis, plan, fileChange }: PlanBodyProps): React.JSX.Elem
   return (
     <>
       {areFixesAboveSteps && <RequiredFixes plan={plan} />}
-      <PlanSteps steps={plan.stepsForDisplay} isFileFirst={offersFileFirst(fileChange)} />
+      <PlanSteps
+        steps={plan.stepsForDisplay}
+        isFileFirst={offersFileFirst(fileChange)}
+        hasOptionalDownload={Boolean(fileChange?.optionalPatches.length)}
+      />
       {!areFixesAboveSteps && <RequiredFixes plan={plan} />}
       <div>
         <CopyButton

@@ -5,7 +5,7 @@ import {
   isUpgradeUnchecked,
   summariseEffect,
 } from '../../core/cluster/changes/index.ts'
-import { describePlanRestarts, type Plan } from '../../operate/plan/plan.ts'
+import { countRequiredUpgrades, describePlanRestarts, type Plan } from '../../operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { findSettingTitle } from '../base/text/setting-title.ts'
 
@@ -28,7 +28,8 @@ export function describePlan(plan: Plan, otherPlans: readonly Plan[] = []): stri
   const effects = requiredUpgrades.flatMap((upgrade) => upgrade.effects)
   const rows = buildChangeRows(firstUpgrade.from, lastUpgrade.to, effects)
   const sentences = [describeChangedValues(rows)]
-  if (requiredUpgrades.length > 1) sentences.push(t`It takes ${requiredUpgrades.length} upgrades.`)
+  const upgradeCount = countRequiredUpgrades(plan)
+  if (upgradeCount > 1) sentences.push(t`It takes ${upgradeCount} upgrades.`)
   // This names the worst thing that the change removes or stops, such as "Replicated Services are deleted".
   const worstLoss = findSeriousConsequenceTitle(rows, effects)
   if (worstLoss !== null) sentences.push(`${worstLoss}.`)

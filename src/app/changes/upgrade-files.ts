@@ -32,9 +32,9 @@ export async function downloadUpgradeValues(upgradePlan: Plan): Promise<void> {
   warnIfExportOmitsInputs()
 }
 
-/** Downloads the patches that make the change in the user's files. */
-export async function downloadUserFilePatches(): Promise<void> {
-  await downloadFileOrZip(await waitForPatches(), 'patches')
+/** Downloads the patches that make the change in the user's files, or those of the optional upgrades. */
+export async function downloadUserFilePatches({ isOptional = false } = {}): Promise<void> {
+  await downloadFileOrZip(await waitForPatches({ isOptional }), isOptional ? 'optional-patches' : 'patches')
   warnIfExportOmitsInputs()
 }
 
@@ -42,13 +42,13 @@ export async function downloadUserFilePatches(): Promise<void> {
  * Downloads the user's files as they are after the change. If it takes several patches, the files of
  * `a.patch` go into the folder `a/`.
  */
-export async function downloadChangedUserFiles(): Promise<void> {
-  const patches = await waitForPatches()
+export async function downloadChangedUserFiles({ isOptional = false } = {}): Promise<void> {
+  const patches = await waitForPatches({ isOptional })
   const files = patches.flatMap((patch) => {
     const folder = patches.length > 1 ? patch.name.replace(/\.patch$/, '/') : ''
     return patch.files.map(({ name, after }) => ({ name: folder + name, text: after }))
   })
-  await downloadFileOrZip(files, 'files')
+  await downloadFileOrZip(files, isOptional ? 'optional-files' : 'files')
   warnIfExportOmitsInputs()
 }
 
@@ -150,7 +150,7 @@ async function buildValuesFile({ catalog, overrides }: RenderedRelease): Promise
 }
 
 /** Waits until the page has caught up with the user's edits, and returns the patches for them. */
-async function waitForPatches(): Promise<readonly Patch[]> {
+async function waitForPatches({ isOptional }: { readonly isOptional: boolean }): Promise<readonly Patch[]> {
   try {
     await waitUntilReady()
   } catch {
@@ -158,7 +158,7 @@ async function waitForPatches(): Promise<readonly Patch[]> {
     return []
   }
   const fileChangePlan = await getUserFileChangePlan()
-  return fileChangePlan?.patches ?? []
+  return fileChangePlan?.[isOptional ? 'optionalPatches' : 'patches'] ?? []
 }
 
 /** Downloads a single file directly. Several files, or one within a folder, go into a ZIP archive. */

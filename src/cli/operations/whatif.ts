@@ -22,7 +22,11 @@ import { type MachinesReport, buildMachinesReport } from '../whatif/machines.ts'
 import { readNodeFailure } from '../whatif/node-failure.ts'
 import type { WhatifInput } from '../whatif/options.ts'
 import { type PodsReport, buildPodsReport } from '../whatif/pods.ts'
-import { type RunningClustersReport, buildRunningClustersReport } from '../whatif/running.ts'
+import {
+  type RunningClustersReport,
+  buildRunningClustersReport,
+  describeRunningPlacement,
+} from '../whatif/running.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { renderRelease } from '../render-release.ts'
 import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
@@ -143,8 +147,16 @@ function simulatePods(
   if (!installation) throw new UsageError('these values render no control plane')
   const failure = readNodeFailure(installation.nodes, options)
   const rows = buildFailureTable(installation)
-  const podsReport = buildPodsReport(installation, rows, failure, getExplicitReleaseNames(loadedRelease))
-  return { ok: true, kind: 'pods', report: addHeaderVersion(podsReport, loadedRelease), rows }
+  const explicitNames = getExplicitReleaseNames(loadedRelease)
+  const podsReport = buildPodsReport(installation, rows, failure, explicitNames)
+  const failedNodes = installation.nodes.filter(({ name }) => podsReport.off?.nodes.includes(name))
+  const running = describeRunningPlacement(
+    hostFacts,
+    { name: config.release.name, ...explicitNames },
+    failedNodes.map(({ name, realName = name }) => realName),
+  )
+  const report = addHeaderVersion({ ...podsReport, ...(running && { running }) }, loadedRelease)
+  return { ok: true, kind: 'pods', report, rows }
 }
 
 /**

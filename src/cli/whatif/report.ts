@@ -31,10 +31,11 @@ export function formatWhatif(outcome: WhatifSuccess): string {
 }
 
 function formatPodsReport(report: PodsReport, usualFailures: readonly FailureTableRow[]): string {
-  const { verdict, note, pods, off: requestedFailure, upgrade } = report
+  const { verdict, note, pods, running, off: requestedFailure, upgrade } = report
   const placementRows = pods.map((placement) => [`  ${placement.pod}`, describePodNode(placement)])
   const paragraphs = [
     `${verdict}.\n${note}\n`,
+    ...(running ? [formatRunningPlacement(running)] : []),
     `Likely placement of the pods:\n${formatColumns(placementRows)}`,
   ]
   if (requestedFailure) paragraphs.push(...formatRequestedNodeFailure(requestedFailure))
@@ -43,6 +44,15 @@ function formatPodsReport(report: PodsReport, usualFailures: readonly FailureTab
   }
   paragraphs.push('What fails, and what happens then:\n', ...usualFailures.map(formatUsualFailure))
   return paragraphs.join('\n')
+}
+
+function formatRunningPlacement({ outcomes }: NonNullable<PodsReport['running']>): string {
+  const rows = outcomes.map(({ nodes, text }) => [
+    nodes.length > 0 ? `  Without ${formatNodeNames(nodes)}` : '  Now',
+    text,
+  ])
+  const remark = 'The rest of this report is about a new installation with these values.'
+  return `As its pods run now, according to the host facts:\n${formatColumns(rows)}${remark}\n`
 }
 
 function describePodNode({ node, zone }: PodsReport['pods'][number]): string {

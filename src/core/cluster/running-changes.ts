@@ -3,7 +3,8 @@ import { assessChange } from './changes/assess.ts'
 import type { ChangeAnalysis } from './changes/effects.ts'
 import { estimateRunningRelease } from './changes/rejected-values.ts'
 import type { WorstEffectTexts } from './changes/effect.ts'
-import { countUpgrades, buildChangeHeadline } from './changes/headline.ts'
+import { hasEffect } from './changes/version-notes.ts'
+import { buildChangeHeadline } from './changes/headline.ts'
 import { buildChangeRows } from './changes/rows.ts'
 import type { RenderedRelease } from './changes/rendered-release.ts'
 import {
@@ -243,7 +244,8 @@ function createWorstEffectDescriber(
     worstEffectTexts ??= buildChangeHeadline(
       buildChangeRows(runningRelease, newRelease, effects),
       effects,
-      countUpgrades(runningRelease, newRelease, effects),
+      // Only the plan knows how many upgrades these effects take.
+      hasEffect(effects, 'minors-skipped', 'patch-first', 'kubernetes-skips', 'store-copied') ? null : 1,
     )
     return worstEffectTexts
   }

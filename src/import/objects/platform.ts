@@ -98,7 +98,7 @@ export function readPlatformOrClusterApiResource(
   const mainValuesSource = helmReleaseField.templateValues
     ? { decodedValues: helmReleaseField.templateValues }
     : { path: [...helmReleaseField.path, valuesField] }
-  const installer = findClusterApiInstaller(resource)
+  const installer = findInstaller(resource)
   return buildRelease(objectInDocument, {
     layers: { mainValues: mainValuesSource },
     kind: resourceType.product,
@@ -176,10 +176,13 @@ function readChart(helmRelease: Json): FoundRelease['chart'] {
   }
 }
 
-/** Returns Cluster API as the installer of a VCluster. A VClusterTemplate installs nothing. */
-function findClusterApiInstaller(resource: JsonObject): InstalledBy | null {
-  if (resource['kind'] !== 'VCluster') return null
-  return { tool: 'cluster-api', ...readReleaseNameAndNamespace(resource) }
+/** A template installs nothing. An external instance was installed by another tool, and only registered. */
+function findInstaller(resource: JsonObject): InstalledBy | null {
+  if (resource['kind'] === 'VCluster')
+    return { tool: 'cluster-api', ...readReleaseNameAndNamespace(resource) }
+  const isManaged =
+    resource['kind'] === 'VirtualClusterInstance' && getAtPath(resource, ['spec', 'external']) !== true
+  return isManaged ? { tool: 'platform', ...readReleaseNameAndNamespace(resource) } : null
 }
 
 function readReleaseNameAndNamespace(resource: JsonObject): ReleaseNameAndNamespace {

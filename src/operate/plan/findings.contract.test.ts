@@ -148,7 +148,20 @@ test('an error of a later Kubernetes keeps its fix only if that cannot harm what
     ({ overrides }) => (JSON.stringify(overrides).includes('v1.34') ? errors : []),
   )
   const words = wordsIn(plan.steps.flatMap(({ blocks }) => blocks))
-  expect(words).toContain(`logging.encoding: remove\nAbout b.\nThe setting is ${store}.`)
+  expect(words).toContain(`logging.encoding: remove\nAbout b.\nOnly a new virtual cluster can change this`)
+})
+
+test.each([
+  ['controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas', false],
+  ['controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.storageClass', false],
+  ['controlPlane.statefulSet.highAvailability.replicas', true],
+])('a warning names %s only if a running cluster can change it: %s', async (setting, isNamed) => {
+  const values = nestedValues({ 'controlPlane.backingStore.etcd.deploy.enabled': true })
+  const { fix: _, ...warning } = removable('a', 'warning', setting.split('.'))
+  const plan = await planFinding(['0.35', values], ['0.36', values], ({ catalog }) =>
+    catalog.minor === '0.36' ? [warning] : [],
+  )
+  expect(wordsOf(plan, 'warnings')).toContain(isNamed ? `The setting is ${setting}.` : 'Only a new')
 })
 
 test.each([

@@ -74,6 +74,8 @@ export interface UpgradePatch {
   readonly warning?: string | undefined
   /** Only the version in a comment changes, which has no effect on the cluster. */
   readonly isCommentOnly?: boolean
+  /** The patches of optional upgrades are a download of their own. */
+  readonly isOptional?: boolean | undefined
   /** The changed charts that have a lock file, which `helm dependency update` must renew. */
   readonly lockedCharts?: readonly LockedChart[]
 }

@@ -16,7 +16,9 @@ import type { PlanFile, PlanInput } from './input.ts'
 export function planFileForState(input: PlanInput, state: RenderedRelease): PlanFile {
   const installerFileName = input.hasInstallerFile ? getUsualInstallerFileName(input.installer) : undefined
   const [stem = 'values', extension = 'yaml'] = installerFileName?.split('.') ?? []
-  const name = chooseUnusedFilePath(input, `${stem}-${getChartMinor(state)}`, extension)
+  // Terraform reads every `.tf` file of its folder, and would find the same resource twice.
+  const ending = extension === 'tf' ? 'tf.txt' : extension
+  const name = chooseUnusedFilePath(input, `${stem}-${getChartMinor(state)}`, ending)
   return { name, state, isWholeInstallerFile: installerFileName !== undefined }
 }
 

@@ -36,7 +36,7 @@ import { buildUncheckedUpgradeSteps, findMissingPackageStep } from './steps/pack
 
 export { renderReleaseWithExactChart } from '../../core/cluster/running-changes.ts'
 export type { RunbookBlock, RunbookCommandBlock } from '../runbook/write.ts'
-export { describePlanRestarts } from './restarts.ts'
+export { countRequiredUpgrades, describePlanRestarts } from './restarts.ts'
 export { doesCommandTakeValuesFile, getDefaultInstallerFileName } from './files.ts'
 export { isRecoveryStep } from './recovery/recovery-steps.ts'
 export { collectAddedFindings, type PlanReportWarning } from './findings.ts'

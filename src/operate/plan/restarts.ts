@@ -1,5 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import type { EffectId } from '../../core/cluster/changes/effect-kinds.ts'
+import { describeVolumeCondition } from '../../core/cluster/changes/headline.ts'
 import { matchesProgramCall } from '../../core/text/shell/command.ts'
 import { listProgramCalls } from '../runbook/write.ts'
 import type { PlannedUpgrade, PlanStep } from './input.ts'
@@ -47,9 +48,17 @@ export function describePlanRestarts(plans: readonly PlanToDescribe[]): string {
 
   const hasEtcdOutage = hasEffect('etcd-away')
   const mayHaveEtcdOutage = hasEffect('etcd-perhaps-away')
-  if (hasControlPlaneOutage || hasEtcdOutage) return t`${whatRestarts}, and the API is unavailable meanwhile.`
-  if (mayHaveEtcdOutage) return t`${whatRestarts}, and the API may be unavailable meanwhile.`
-  return t`${whatRestarts}, and the API stays available.`
+  let promise = t`${whatRestarts}, and the API stays available.`
+  if (mayHaveEtcdOutage) promise = t`${whatRestarts}, and the API may be unavailable meanwhile.`
+  if (hasControlPlaneOutage || hasEtcdOutage)
+    promise = t`${whatRestarts}, and the API is unavailable meanwhile.`
+  return [promise, ...describeVolumeCondition(effects)].join(' ')
+}
+
+/** Counts the upgrades in the required steps. The migration to embedded etcd ends with one of its own. */
+export function countRequiredUpgrades({ upgrades, steps }: PlanToDescribe): number {
+  const requiredUpgrades = upgrades.filter(({ isOptional }) => !isOptional)
+  return requiredUpgrades.length + steps.filter(({ id }) => id.startsWith('drop-flag')).length
 }
 
 /** Returns the first half of the sentence, such as "etcd restarts"; null if nothing restarts. */

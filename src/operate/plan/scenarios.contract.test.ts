@@ -74,9 +74,7 @@ test.each(Object.entries<Scenario>(scenarios))('%s', async (_, scenario) => {
     ])
   }
   const forward = steps.filter((step) => !isRecoveryStep(step))
-  expect(steps.filter(isRecoveryStep)).toEqual(
-    steps.filter(({ title }) => /^(?:Only if|If it fails)/.test(title)),
-  )
+  expect(steps.filter(isRecoveryStep)).toEqual(steps.filter(({ title }) => title.startsWith('Only if')))
   const remarks = forward.flatMap(({ blocks, edits }) => (edits ? [] : blocks.flatMap(remarkOf)))
   expect(remarks).toEqual([...new Set(remarks)])
   expect(effects.map(({ name }) => name).join(' ')).toMatch(patternOf(scenario.effects ?? ''))

@@ -70,7 +70,7 @@ a failure half-way names the second control plane:
     upgrade: helm upgrade … rollout restart
     finish-or-roll-back: both keep running … already recreated
 
-the old etcd is deleted last, after the way back and the proof of the copy:
+the old etcd is deleted after the proof of the copy, and the way back comes last:
   change: deployed to embedded flag members dropped
   steps:
     correct-1: 'replicas: 3'
@@ -78,11 +78,11 @@ the old etcd is deleted last, after the way back and the proof of the copy:
     choose-the-time:
     licence: create secret
     snapshot-etcd: etcdctl snapshot save
-    upgrade: 'Point of no return: afterwards'
-    restore: upgrade to the new values, … VALUES='FILE' Replace FILE … helm install … NEW-NAMESPACE … "${VALUES:?}" … etcdutl snapshot restore
-    check-copied: logs pod/shop-0 --container=syncer
+    upgrade: 'Point of no return: afterwards … with one member … starts 3 at once, which is untested … Stop here … way back is the step … restore the backup'
+    check-copied: logs pod/shop-0 --container=syncer … stop here … way back is the step … restore the backup
     drop-flag: backingStore.etcd.embedded.migrateFromDeployedEtcd and controlPlane.backingStore.etcd.deploy … helm upgrade
     delete-old-claims: wait pod --for=delete … delete pvc/data-shop-etcd-0 pvc/data-shop-etcd-1 pvc/data-shop-etcd-2
+    restore: upgrade to the new values, … VALUES='FILE' Replace FILE … helm install … NEW-NAMESPACE … "${VALUES:?}" … etcdutl snapshot restore
 
 an unsupported copy is tried elsewhere, and its backup needs a second virtual cluster:
   change: sqlite to embedded
@@ -109,8 +109,8 @@ a database is dumped after the control plane has stopped, and Flux does not inte
     pause:
     move-data-first: Have the changed files ready … --replicas=0 … dump
     upgrade: Point of no return … Use the new values
-    restore: cannot be rolled back … A rollback alone … Revert the commits since … The chart was … replaces all data
     automation-on: automatic rollbacks again
+    restore: cannot be rolled back … A rollback alone … Revert the commits since … The chart was … replaces all data
 
 Argo CD stops its syncs for manual steps:
   change: etcd claim grows
@@ -123,8 +123,8 @@ Argo CD stops its syncs for manual steps:
     expand-claims:
     orphan-statefulset: Have the changed files ready
     upgrade: Use the new values
-    finish-or-roll-back: already recreated … Revert the … The chart was
     automation-on: automatic syncs again … Deploy it as you usually do
+    finish-or-roll-back: already recreated … Revert the … The chart was … Afterwards, do the step … automatic syncs again
 
 an Application without automatic syncs may get them from its set:
   change: etcd claim grows
@@ -157,13 +157,14 @@ a wrapper chart has its settings below its key, and unknown names are placeholde
 
 new nodes are compared with the volumes:
   change: other zones
-  steps: {check, check-host: kubectl get nodes, <<: *sqlite, check-zones: get persistentvolumes … nodeAffinity, upgrade, roll-back}
+  steps: {check, check-host: kubectl get nodes, check-zones: get persistentvolumes … nodeAffinity … get nodes --selector … Stop if, <<: *sqlite, upgrade, roll-back}
 
 another cluster domain restarts the workloads inside:
   change: cluster domain
   steps:
-    <<: &simple {<<: *sqlite, upgrade, roll-back}
+    <<: &simple {<<: *sqlite, upgrade}
     recreate-tenant-pods: TENANT_NAMESPACE='default' vcluster connect … -- kubectl rollout restart deployment,statefulset,daemonset --namespace="$TENANT_NAMESPACE"
+    roll-back:
 
 copies are listed before they are deleted, and only those of this virtual cluster:
   from: ['0.36', {sync.toHost.ingresses.enabled: true, sync.toHost.priorityClasses.enabled: true}]
@@ -173,16 +174,17 @@ copies are listed before they are deleted, and only those of this virtual cluste
     delete-copies: >-
       get ingresses … delete ingresses --selector=vcluster.loft.sh/managed-by=shop --namespace=team
       && kubectl delete priorityclasses --selector=vcluster.loft.sh/managed-by=team-x-shop
+    roll-back:
 
 copies of routes are named with their group, which others do not share:
   from: ['0.36', {sync.toHost.gatewayApi.httpRoutes.enabled: true}]
   to: ['0.36', {}]
-  steps: {<<: *simple, delete-copies: delete httproutes.gateway.networking.k8s.io --selector}
+  steps: {<<: *simple, delete-copies: delete httproutes.gateway.networking.k8s.io --selector, roll-back}
 
 copies in synced namespaces are deleted in one at a time:
   from: ['0.36', {sync.toHost.ingresses.enabled: true, <<: &spread {sync.toHost.namespaces: {enabled: true, mappings: {byName: {a: b}}}}}]
   to: ['0.36', *spread]
-  steps: {<<: *simple, delete-copies: HOST_NAMESPACE='NAME' … delete ingresses … --namespace="$HOST_NAMESPACE"}
+  steps: {<<: *simple, delete-copies: HOST_NAMESPACE='NAME' … delete ingresses … --namespace="$HOST_NAMESPACE", roll-back}
 
 a harmless upgrade is rolled back first:
   change: 035 to 036
@@ -320,12 +322,12 @@ a version on the way gets its warnings, its repair and its images first:
 other values need no new images:
   from: ['0.36', {controlPlane.advanced.defaultImageRegistry: corp.example}]
   to: ['0.36', {controlPlane.advanced.defaultImageRegistry: corp.example, controlPlane.statefulSet.labels.a: b}]
-  steps: *simple
+  steps: {<<: *simple, roll-back}
 
 a second paid feature needs no second connection:
   from: ['0.36', {controlPlane.backingStore.etcd.embedded.enabled: true}]
   to: ['0.36', {controlPlane.backingStore.etcd.embedded.enabled: true, controlPlane.coredns.embedded: true}]
-  steps: {check, choose-the-time, licence: Confirm that your licence, <<: *simple}
+  steps: {check, choose-the-time, licence: Confirm that your licence, <<: *simple, roll-back}
 
 the Docker driver is checked by its list:
   from: ['0.35', {experimental.docker.nodes: [{name: a}]}]
@@ -368,8 +370,8 @@ private nodes are checked after Kubernetes has changed:
   steps:
     <<: *sqlite
     upgrade: Point of no return … vcluster upgrade
-    restore: A rollback alone … The chart was … VALUES= … vcluster upgrade
     check-nodes: vcluster connect shop … -- kubectl get nodes
+    restore: A rollback alone … The chart was … VALUES= … vcluster upgrade
 
 Standalone replaces its program, and needs no CLI:
   from: ['0.35', &standalone {controlPlane.standalone.enabled: true}]
@@ -443,7 +445,7 @@ nothing is done without a change: {change: same, effects: no-restart, steps: {}}
 errors in the new values are fixed before anything runs:
   from: ['0.36']
   to: ['0.36', {controlPlane.service: {spec: {type: NodePort}, httpsNodePort: 443}}]
-  steps: {fix-errors: '443', <<: *simple}
+  steps: {fix-errors: '443', <<: *simple, roll-back}
 
 a harmful value is only corrected: {change: claim shrinks, input: {migrationMessages: [a is now b]}, steps: {change-file: a is now b, correct-1: volumeClaim.size}}
 values that Helm rejects get no commands: {change: k3s kept 033, steps: {fix-values: k3s}}

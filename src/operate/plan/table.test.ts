@@ -130,9 +130,9 @@ test.each(sampleOf(['flux', 'argo-cd', 'terraform'] as const, 3, 1))(
       'to-0.27',
       // 0.36 no longer renders the ClusterRole, which Argo CD must prune.
       ...(tool === 'argo-cd' ? ['to-0.36', 'to-0.37'] : []),
+      'automation-on',
       'roll-back',
       'restore',
-      'automation-on',
     ])
     const manual = await planFor({ tool }, etcd, { hasInstallerFile: true })
     expect(manual.steps.filter(({ id }) => id.startsWith('automation-o'))).toEqual([])

@@ -11,6 +11,7 @@ import type { NamedWorkload, RunbookContext } from './runbook-context.ts'
 import { buildWaitForRolloutCommand } from './stores/procedure.ts'
 import {
   kubectl,
+  markAsCheckpoint,
   type RunbookBlock,
   buildInstallerCommandBlock,
   convertInstallerStepsToBlocks,
@@ -56,7 +57,9 @@ export function buildApplyAndVerifyBlocks(change: ChangeToApply): readonly Runbo
     : t`You should see the namespaces of the virtual cluster. Stop here if you do not, or if the deployment had an error.`
   return [
     ...buildInstallerApplyBlocks(change),
-    ...buildVersionCheckBlocks(change, buildHealthCheckCommands(change), expectedResult),
+    ...buildVersionCheckBlocks(change, buildHealthCheckCommands(change), expectedResult).map(
+      markAsCheckpoint,
+    ),
   ]
 }
 

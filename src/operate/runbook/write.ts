@@ -48,7 +48,12 @@ export interface RunbookCommandBlock extends PrintedCommand {
   readonly title?: string
   /** The expected result ("You should see ..."), and what to do otherwise. It is always visible. */
   readonly note?: string
+  /** The note says to stop if a change has failed. A plan adds the way back to it. */
+  readonly isCheckpoint?: true
 }
+
+export const markAsCheckpoint = (block: RunbookBlock): RunbookBlock =>
+  block.kind === 'command' ? { ...block, isCheckpoint: true } : block
 
 /** Lists the programs that the blocks run, in order. */
 export const listProgramCalls = (blocks: readonly RunbookBlock[]): readonly ProgramCall[] =>

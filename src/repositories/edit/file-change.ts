@@ -70,6 +70,7 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
   const isRestartOnly = clusterPlans.every(({ plan }) => plan.isRestartOnly)
   return {
     patches: writtenUpgrades.patches,
+    optionalPatches: writtenUpgrades.optionalPatches,
     manualInstructions: writtenUpgrades.manualInstructions,
     files: writtenUpgrades.files,
     isPasted: request.isPasted === true,

@@ -32,13 +32,17 @@ async function write(text: string, encodings: readonly string[], source: { isPas
   })
 }
 
-test('each patch builds on the one before, and the changed files leave out optional upgrades', async () => {
-  const { patches, files, patchesByUpgradeId } = await write(writeRelease('a'), ['b', 'c', 'd'])
+test('each patch builds on the one before, and the main download leaves out optional upgrades', async () => {
+  const { patches, optionalPatches, files, patchesByUpgradeId } = await write(writeRelease('a'), [
+    'b',
+    'c',
+    'd',
+  ])
   expect(patches.map(({ name, text }) => [name, text.match(/(?<=encoding: )\w/g)?.join()])).toEqual([
     ['red-1.patch', 'a,b'],
     ['red-2.patch', 'b,c'],
-    ['red-3-Kubernetes-1.36.patch', 'c,d'],
   ])
+  expect(optionalPatches.map(({ name }) => name)).toEqual(['red-3-Kubernetes-1.36.patch'])
   expect(patches[0]?.text).toMatch(/^--- a\/a.b.yaml\n\+\+\+ b\/a.b.yaml\n@@/)
   expect(files).toEqual([{ name: 'a.b.yaml', before: writeRelease('a'), after: writeRelease('c') }])
   expect(patchesByUpgradeId.get('b')).toEqual({

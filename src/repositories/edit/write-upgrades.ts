@@ -33,8 +33,9 @@ import {
 // 3. Otherwise, the user gets instructions to edit the files by hand.
 
 export interface WrittenUpgrades {
-  /** One patch per upgrade that could be written. */
+  /** One patch per required upgrade that could be written. */
   readonly patches: readonly DownloadablePatch[]
+  readonly optionalPatches: readonly DownloadablePatch[]
   /**
    * Each changed file before the first and after the last required upgrade. Empty if there are
    * `manualInstructions`.
@@ -72,6 +73,7 @@ interface WriteProgress {
   /** The instructions for the latest required upgrade that is made by hand. Empty if there is none. */
   manualInstructions: readonly string[]
   readonly patches: DownloadablePatch[]
+  readonly optionalPatches: DownloadablePatch[]
   /** Each file that the required upgrades have changed, with its original and its newest text. */
   readonly changedFilesByName: Map<string, ChangedFile>
   readonly howToApplyByUpgradeId: Map<string, UpgradePatch>
@@ -92,6 +94,7 @@ export async function writeUpgrades(
     patchedFiles: request.files,
     manualInstructions: [],
     patches: [],
+    optionalPatches: [],
     changedFilesByName: new Map(),
     howToApplyByUpgradeId: new Map(),
   }
@@ -106,9 +109,9 @@ export async function writeUpgrades(
     else await addPatch(progress, upgrade, draft, context)
   }
 
-  const { howToApplyByUpgradeId, patches, manualInstructions, changedFilesByName } = progress
+  const { howToApplyByUpgradeId, patches, optionalPatches, manualInstructions, changedFilesByName } = progress
   const files = manualInstructions.length > 0 ? [] : [...changedFilesByName.values()]
-  return { patchesByUpgradeId: howToApplyByUpgradeId, patches, manualInstructions, files }
+  return { patchesByUpgradeId: howToApplyByUpgradeId, patches, optionalPatches, manualInstructions, files }
 }
 
 /** A pasted file is handed back whole, and gets no patch. */
@@ -152,12 +155,18 @@ async function addPatch(
   const isLastRequiredUpgrade = upgrade === context.upgrades.findLast(({ isOptional }) => !isOptional)
   if (isCommentOnly && !isLastRequiredUpgrade) return
 
-  const { patch, howToApply } = createPatch(upgrade, changedFiles, progress.patches.length + 1, context)
+  const patchNumber = progress.patches.length + progress.optionalPatches.length + 1
+  const { patch, howToApply } = createPatch(upgrade, changedFiles, patchNumber, context)
   // The edit may also change releases outside the plan, if they use the same file.
   const warning =
     otherChangedReleases.length > 0 ? describeOtherChangedReleases(otherChangedReleases) : undefined
-  progress.howToApplyByUpgradeId.set(upgrade.id, { ...howToApply, warning, isCommentOnly })
-  progress.patches.push(patch)
+  progress.howToApplyByUpgradeId.set(upgrade.id, {
+    ...howToApply,
+    warning,
+    isCommentOnly,
+    isOptional: upgrade.isOptional,
+  })
+  progress[upgrade.isOptional ? 'optionalPatches' : 'patches'].push(patch)
   if (!upgrade.isOptional) accumulateChanges(progress.changedFilesByName, changedFiles)
   progress.patchedFiles = draft.allFilesAfter
 }
@@ -168,7 +177,8 @@ function createPatch(
   patchNumber: number,
   { request, clusterPlans, upgrades }: WriteContext,
 ): PatchWithUsage {
-  const nameSuffix = upgrades.length > 1 ? formatPatchNameSuffix(patchNumber, upgrade.targetVersionLabel) : ''
+  const needsSuffix = upgrade.isOptional || upgrades.filter(({ isOptional }) => !isOptional).length > 1
+  const nameSuffix = needsSuffix ? formatPatchNameSuffix(patchNumber, upgrade.targetVersionLabel) : ''
   // A Git patch does not fit a file that the user has pasted, because its name and line ends are unknown.
   if (request.isPasted) return createPastedFileReplacement(changedFiles, nameSuffix)
   const namePrefix = clusterPlans.length > 1 ? 'vclusters' : request.planInput.config.release.name

@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import type { Fix } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
+import { StatusText } from '../../../ui/Panel.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { DiffLines } from '../../../ui/DiffLines.tsx'
 import styles from './FixDialog.module.css'
@@ -34,6 +35,11 @@ export function FixDialog({ fix, onApply, onClose }: FixDialogProps): React.JSX.
       <p
         className={styles['lead']}
       >{t`Review the changes before you apply them. You can undo them later.`}</p>
+      {fix.caution && (
+        <p className={styles['lead']}>
+          <StatusText tone="warning">{fix.caution}</StatusText>
+        </p>
+      )}
       <DiffLines label={t`Changes to the values file`} before={valuesYaml.before} after={valuesYaml.after} />
     </Dialog>
   )

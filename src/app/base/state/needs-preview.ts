@@ -13,9 +13,9 @@ import {
 // Decides whether the user sees a diff before a fix is applied.
 
 /** Checks whether a fix removes or replaces settings, so that its changes are shown first. */
-export function needsPreview({ kind, patch }: Fix, config: Config): boolean {
+export function needsPreview({ kind, patch, caution }: Fix, config: Config): boolean {
   if (kind === 'safe') return false
-  if (patch.text !== undefined) return true
+  if (patch.text !== undefined || caution !== undefined) return true
   const fixedConfig = applyPatch(config, patch)
   const changes = diffValues(config.overrides, fixedConfig.overrides)
   const isOnlyAdding = changes.every(({ before, after }) => isValuePreserved(before, after))

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { summariseEffect } from '../../cluster/changes/effect.ts'
 import type { Finding, Fix, RuleContext } from './rule.ts'
 import { rules } from '../rules/index.ts'
 import { changeEffectRuleIds } from '../rules/release/running-cluster.ts'
@@ -7,6 +8,7 @@ import { createUpgradeSimulator, type SimulateUpgrade, type UpgradeOutcome } fro
 // A fix that is right for a new installation can harm a virtual cluster that is already running. This file
 // simulates the upgrade that a fix would cause. The outcome decides what happens to the fix:
 // - `harmless`: the fix stays as it is.
+// - `needs-volume-check`: the user must confirm the fix, if the virtual cluster is known to be running.
 // - `needs-manual-steps`: the user must confirm the fix.
 // - `harmful`: the fix is removed. If the running values are unknown, the user must confirm it instead.
 // - `unknown`: the user must confirm the fix, unless the finding is an error.
@@ -26,6 +28,12 @@ function areRunningValuesKnown(context: RuleContext): boolean {
  */
 function isKnownToBeRunning(context: RuleContext): boolean {
   return areRunningValuesKnown(context) || context.release.isUpgrade
+}
+
+function isInHostFacts({ host, release }: RuleContext): boolean {
+  return (host?.virtualClusters ?? []).some(
+    ({ name, namespace }) => name === release.name && namespace === release.namespace,
+  )
 }
 
 function needsSimulation(fix: Fix, context: RuleContext): boolean {
@@ -116,16 +124,25 @@ function applyOutcomes(finding: Finding, fixes: readonly FixWithOutcome[], conte
     ? fixes.filter(({ outcome }) => outcome !== 'harmful')
     : fixes
   const [mainFix, ...alternatives] = remainingFixes.map((remainingFix): Fix =>
-    needsConfirmation(remainingFix, finding, context)
-      ? { ...remainingFix.fix, kind: 'confirm' }
-      : remainingFix.fix,
+    needsConfirmation(remainingFix, finding, context) ? requireConfirmation(remainingFix) : remainingFix.fix,
   )
   const { fix: _fix, alternatives: _alternatives, message, ...otherFields } = finding
   const mainOutcome = remainingFixes[0]?.outcome
-  const findingWithoutFix = { ...otherFields, message: appendCaution(message, mainOutcome) }
+  // The page shows the caution of a fix in its dialog.
+  const isCautionNeeded = mainFix?.caution !== undefined && !context.isInWebPage
+  const cautiousMessage = isCautionNeeded
+    ? t`${message} On a running virtual cluster, the fix may keep a pod from its volume: see the upgrade plan.`
+    : appendCaution(message, mainOutcome)
+  const findingWithoutFix = { ...otherFields, message: cautiousMessage }
   if (!mainFix) return findingWithoutFix
   if (alternatives.length === 0) return { ...findingWithoutFix, fix: mainFix }
   return { ...findingWithoutFix, fix: mainFix, alternatives }
+}
+
+function requireConfirmation({ fix, outcome }: FixWithOutcome): Fix {
+  if (outcome !== 'needs-volume-check') return { ...fix, kind: 'confirm' }
+  const caution = t`${summariseEffect('placement-changed')} The upgrade plan has a step that checks this.`
+  return { ...fix, kind: 'confirm', caution }
 }
 
 function needsConfirmation(
@@ -139,7 +156,10 @@ function needsConfirmation(
   // The outcome is unknown if Helm rejects the values. The fix of an error then needs no confirmation,
   // because otherwise `lint --fix` could never repair such values.
   if (outcome === 'unknown') return finding.severity !== 'error'
-  return outcome !== 'harmless'
+  if (outcome !== 'needs-volume-check') return outcome !== 'harmless'
+  // Such a fix adds no rule. It corrects the spelling of one, such as a label without quotes.
+  const correctsSpelling = fix.kind === 'safe' && finding.severity === 'error'
+  return !correctsSpelling && (isKnownToBeRunning(context) || isInHostFacts(context))
 }
 
 function appendCaution(message: string, outcome: UpgradeOutcome | undefined): string {

@@ -236,6 +236,8 @@ export interface Fix {
   readonly title: string
   /** The label next to the form field that the fix changes: `Use 3`. */
   readonly shortTitle?: string
+  /** A risk that the diff does not show. The page then asks first, even if the fix only adds something. */
+  readonly caution?: string | undefined
   readonly patch: ConfigPatch
 }
 

@@ -60,6 +60,7 @@ function mergeIntoWorst(worstFinding: Finding, group: readonly Finding[]): Findi
   const [fix, ...alternatives] = [...groupItems(allFixes, getSharedTitle)].map(([title, fixes]): Fix => ({
     kind: fixes.every(({ kind }) => kind === 'safe') ? 'safe' : 'confirm',
     title,
+    caution: fixes.find(({ caution }) => caution)?.caution,
     patch: { ...fixes[0]?.patch, edits: fixes.flatMap(({ patch }) => patch.edits ?? []) },
   }))
   const pathsPerComponent = group.map(({ paths }) => paths)

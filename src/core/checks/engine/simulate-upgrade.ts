@@ -16,6 +16,7 @@ import { removeSchemaViolations } from './schema-valid-edits.ts'
 
 export type UpgradeOutcome =
   | 'harmless' // The edits add no risk.
+  | 'needs-volume-check' // A new scheduling rule may keep a pod from its volume.
   | 'needs-manual-steps' // Kubernetes rejects the change, but it can be made by hand.
   | 'harmful' // The change would lose data or stop the virtual cluster.
   | 'unknown' // Helm rejects the values even without the edits, so there is nothing to compare.
@@ -26,6 +27,8 @@ interface UpgradeRisks {
   readonly effects: readonly ChangeEffect[]
   /** Each field is written with its object, as in `StatefulSet demo spec serviceName`. */
   readonly changedImmutableFields: readonly string[]
+  /** The dotted paths of the scheduling rules that may keep a pod from its volume. */
+  readonly stricterRules: readonly string[]
 }
 
 /**
@@ -79,7 +82,11 @@ export function createEditSimulator(
 }
 
 function findUpgradeRisks(runningRelease: RenderedRelease, newRelease: RenderedRelease): UpgradeRisks {
-  const effects = listChangeEffects(runningRelease, newRelease).filter(
+  const allEffects = listChangeEffects(runningRelease, newRelease)
+  const stricterRules = allEffects
+    .filter(({ name }) => name === 'placement-changed')
+    .flatMap(({ paths }) => paths.map((path) => path.join('.')))
+  const effects = allEffects.filter(
     (effect) =>
       (effect.severity === 'error' && !isRejectedByHost(effect)) || irreversibleEffects.has(effect.name),
   )
@@ -87,7 +94,7 @@ function findUpgradeRisks(runningRelease: RenderedRelease, newRelease: RenderedR
   const changedImmutableFields = changedObjects.flatMap((change) =>
     change.rejectedFields.map(({ path }) => [change.after.kind, change.after.name, ...path].join(' ')),
   )
-  return { effects, changedImmutableFields }
+  return { effects, changedImmutableFields, stricterRules }
 }
 
 function judgeAddedRisks(oldRisks: UpgradeRisks, newRisks: UpgradeRisks): UpgradeOutcome {
@@ -97,8 +104,10 @@ function judgeAddedRisks(oldRisks: UpgradeRisks, newRisks: UpgradeRisks): Upgrad
   const changesAnotherImmutableField = newRisks.changedImmutableFields.some(
     (field) => !oldRisks.changedImmutableFields.includes(field),
   )
-  if (addedEffects.length === 0) return changesAnotherImmutableField ? 'needs-manual-steps' : 'harmless'
-  return addedEffects.every(canBeMadeByHand) ? 'needs-manual-steps' : 'harmful'
+  if (!addedEffects.every(canBeMadeByHand)) return 'harmful'
+  if (addedEffects.length > 0 || changesAnotherImmutableField) return 'needs-manual-steps'
+  const addsStricterRule = newRisks.stricterRules.some((path) => !oldRisks.stricterRules.includes(path))
+  return addsStricterRule ? 'needs-volume-check' : 'harmless'
 }
 
 function isSameEffect(first: ChangeEffect, second: ChangeEffect): boolean {

@@ -38,9 +38,11 @@ export function describeEffect(
   newRelease: RenderedRelease,
   effect: ChangeEffect,
 ): string {
+  const summary = explainEffect(effect)
+  // Scheduling rules are lists and maps, which do not fit into a sentence.
+  if (effect.name === 'placement-changed') return summary
   const changedPaths = listUserChangedPaths(runningRelease, newRelease)
   const causePath = findCauseOfEffect(effect, runningRelease, newRelease, changedPaths)
-  const summary = explainEffect(effect)
   const isSameChart = runningRelease.catalog.chartVersion === newRelease.catalog.chartVersion
   const isCausedBySetting = causePath !== null
   if (!isCausedBySetting && isSameChart) return summary

@@ -63,11 +63,13 @@ const maxRounds = 12
 /**
  * Corrects the new values one effect at a time, because each correction can change the remaining effects.
  * @param render renders the new chart with other overrides
+ * @param firstRelease what runs today, if `runningRelease` is only a version on the way
  */
 export function correctHarmfulEffects(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
   render: (overrides: JsonObject) => RenderedRelease,
+  firstRelease = runningRelease,
 ): CorrectedRelease {
   const corrections: EffectCorrection[] = []
   let correctedRelease = newRelease
@@ -75,7 +77,7 @@ export function correctHarmfulEffects(
   for (let round = 0; round < maxRounds; round++) {
     const correction = findNextCorrection(runningRelease, correctedRelease, effects)
     if (!correction) break
-    corrections.push(correction)
+    corrections.push(retitleIfNotRunning(correction, firstRelease, correctedRelease))
     correctedRelease = render(correction.edits.reduce(applyEditToValues, correctedRelease.overrides))
     effects = listChangeEffects(runningRelease, correctedRelease)
   }
@@ -87,6 +89,23 @@ export function correctHarmfulEffects(
     release: correctedRelease,
     effects,
   }
+}
+
+/** "Keep" would read as "change nothing", although the version is one that has never run. */
+function retitleIfNotRunning(
+  correction: EffectCorrection,
+  firstRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+): EffectCorrection {
+  const {
+    title,
+    edits: [edit],
+    effect,
+  } = correction
+  const keepsVersion = effect.remedySteps.some((step) => step === 'keep-kubernetes' || step === 'keep-etcd')
+  if (!keepsVersion || edit?.op !== 'set' || typeof edit.value !== 'string') return correction
+  const isRunning = findValueCorrection(firstRelease, newRelease, effect)?.title === title
+  return isRunning ? correction : { ...correction, title: t`Set ${removeDigest(edit.value)}` }
 }
 
 function findNextCorrection(
@@ -158,11 +177,10 @@ function buildEtcdCorrection(runningRelease: RenderedRelease): ValueCorrection {
   return { title: formatKeepTagTitle(runningTag), edits: [{ op: 'set', path, value: runningTag }] }
 }
 
-function formatKeepTagTitle(imageTag: string): string {
-  // The digest of an image is too long for a button.
-  const tagWithoutDigest = imageTag.replace(/@.*$/, '')
-  return t`Keep ${tagWithoutDigest}`
-}
+const formatKeepTagTitle = (imageTag: string): string => t`Keep ${removeDigest(imageTag)}`
+
+/** The digest of an image is too long for a button. */
+const removeDigest = (imageTag: string): string => imageTag.replace(/@.*$/, '')
 
 /** Sets fsGroup to the ID of the new user, who can then use the existing files. */
 function buildFsGroupCorrection({ effectiveValues }: RenderedRelease, effect: ChangeEffect): ValueCorrection {

@@ -343,7 +343,7 @@ const kindsByGroup = {
       'recreate-tenant-pods',
     ),
     'placement-changed': warning(
-      () => t`The volumes stay in their zones: check that the new rules allow nodes there.`,
+      () => t`A pod stays Pending if the new rules exclude the node or zone of its volume.`,
       'check-zones',
     ),
     'files-of-another-user': warning(

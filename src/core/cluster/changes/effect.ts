@@ -24,6 +24,8 @@ export interface ChangeEffect {
   readonly summary?: string
   /** Says what the summary of the kind cannot: the names and amounts. */
   readonly detail?: string
+  /** For `placement-changed`: the API needs one of the pods, so every promise about it has a condition. */
+  readonly mayStopApi?: boolean
   /** Only the team's rules forbid the value, so deploying it would work. */
   readonly isTeamRule?: true
 }

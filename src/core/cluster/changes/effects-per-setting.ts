@@ -47,7 +47,10 @@ export function groupEffectsPerSetting(
 
   // Each effect lists the settings or sections that it concerns. A changed setting outside all of them gets
   // an entry without effects.
-  const pathsOfEffects = effectsToAssign.flatMap(({ paths }) => paths)
+  // The rules of `placement-changed` are separate changes, and each keeps its entry.
+  const pathsOfEffects = effectsToAssign.flatMap(({ name, paths }) =>
+    name === 'placement-changed' ? [] : paths,
+  )
   for (const path of changedPaths) {
     const isCoveredByEffect = pathsOfEffects.some((effectPath) => isPathPrefix(effectPath, path))
     if (!isCoveredByEffect) addToEntry(path, [])

@@ -3,13 +3,13 @@ import {
   type ChangeEffect,
   explainEffect,
   getEffectGroup,
+  getEffectRank,
   summariseEffect,
   type WorstEffectTexts,
   isRejectedByHost,
 } from './effect.ts'
 import type { EffectGroup, EffectId } from './effect-kinds.ts'
 import { type ChangedValueRow, effectsOfNoSingleSetting } from './rows.ts'
-import { getChartMinorNumber, type RenderedRelease } from './rendered-release.ts'
 import { hasEffect } from './version-notes.ts'
 
 // Writes the one-line summary of a change to a running virtual cluster, and the title and note of each group
@@ -146,11 +146,12 @@ function canApplyManually(effects: readonly ChangeEffect[]): boolean {
  * Summarises a change by the worst that it does: damage, a rejection, another serious consequence, or a
  * restart.
  * @param rows the changed settings, sorted with the worst first
+ * @param upgradeCount the upgrades in the steps of the plan; null if there is no plan to count them
  */
 export function buildChangeHeadline(
   rows: readonly ChangedValueRow[],
   effects: readonly ChangeEffect[],
-  upgradeCount = 1,
+  upgradeCount: number | null = 1,
 ): WorstEffectTexts {
   const [worstRow] = rows
   const detail = worstRow?.explanation ?? ''
@@ -164,20 +165,6 @@ export function buildChangeHeadline(
   if (rejectedCount === 0 && hasEffect(effects, 'upgrade-not-checked'))
     return { title: `${t`Not fully checked`}. ${title}`, shortTitle: t`Not fully checked`, detail }
   return { title, shortTitle: title, detail }
-}
-
-/**
- * Counts the upgrades that a change takes: one per minor version, as only those are tested, plus one if a
- * patch release must come first.
- */
-export function countUpgrades(
-  runningRelease: RenderedRelease,
-  newRelease: RenderedRelease,
-  effects: readonly ChangeEffect[],
-): number {
-  const minorDistance = getChartMinorNumber(newRelease) - getChartMinorNumber(runningRelease)
-  const upgradeCount = Math.max(1, minorDistance)
-  return hasEffect(effects, 'patch-first') ? upgradeCount + 1 : upgradeCount
 }
 
 /**
@@ -209,16 +196,37 @@ export function formatEffectGroupNote(group: EffectGroup, effects: readonly Chan
   if (group === rejectedGroup && canApplyManually(effects)) {
     return t`Without the steps of the plan, the upgrade is rejected halfway.`
   }
-  const wholeChangeEffect = effects.find(
-    (effect) => concernsWholeChange(effect) && getEffectGroup(effect.name) === group,
-  )
-  if (wholeChangeEffect) return explainEffect(wholeChangeEffect)
+  const wholeChangeEffects = listWholeChangeEffects(group, effects)
+  if (group === 'restarts' && wholeChangeEffects.length > 0)
+    return [...wholeChangeEffects.map(explainEffect), ...describeVolumeCondition(effects)].join(' ')
+  if (wholeChangeEffects[0]) return explainEffect(wholeChangeEffects[0])
   if (group === damageGroup && effects.some(isRejectedByHost))
     return hasEffect(effects, 'api-down') ? summariseEffect('api-down') : ''
   if (group === damageGroup) return t`This change is not rejected, but it causes damage.`
   if (group === rejectedGroup && !hasEffect(effects, 'chart-not-rendered'))
     return t`This change does not take effect.`
   return ''
+}
+
+/** Lists the effects of a group that no single setting has, such as each restart, the worst first. */
+export function listWholeChangeEffects(
+  group: EffectGroup,
+  effects: readonly ChangeEffect[],
+): readonly ChangeEffect[] {
+  const groupEffects = effects.filter(
+    (effect) => concernsWholeChange(effect) && getEffectGroup(effect.name) === group,
+  )
+  const effectsByText = new Map(groupEffects.map((effect) => [explainEffect(effect), effect]))
+  return group === 'restarts'
+    ? [...effectsByText.values()].toSorted((a, b) => getEffectRank(a.name) - getEffectRank(b.name))
+    : groupEffects
+}
+
+/** Returns the sentence that follows a promise about the API, if new scheduling rules may break it. */
+export function describeVolumeCondition(effects: readonly ChangeEffect[]): readonly string[] {
+  return effects.some(({ mayStopApi }) => mayStopApi)
+    ? [t`This holds only if the new rules let each pod reach its volume.`]
+    : []
 }
 
 function describeDamage(
@@ -262,28 +270,26 @@ function isRestartEffect(effect: ChangeEffect): boolean {
 }
 
 /** Says what restarts. The change must be one that causes no damage and is not rejected. */
-function describeRestarts(effects: readonly ChangeEffect[], upgradeCount: number): string {
+function describeRestarts(effects: readonly ChangeEffect[], upgradeCount: number | null): string {
   if (hasEffect(effects, 'resumed')) return t`The control plane starts again`
   const restartEffect = effects.find(isRestartEffect)
   if (!restartEffect || restartEffect.name === 'no-restart') return t`Nothing restarts`
   // Without a host cluster, vCluster runs as a service on each machine.
   if (restartEffect.name === 'services-restart') return t`The machines restart one at a time`
 
-  const hasSeveralUpgrades = upgradeCount > 1
+  let restarts = t`Pods restart`
+  if (upgradeCount !== null) restarts = upgradeCount === 1 ? t`One restart` : t`${upgradeCount} upgrades`
+  const mayStrandPod = effects.some(({ mayStopApi }) => mayStopApi)
   const isRollingRestart = restartEffect.name === 'rolling' || restartEffect.name === 'etcd-rolling'
-  if (!isRollingRestart) {
-    return hasSeveralUpgrades
-      ? t`${upgradeCount} upgrades, the API is unavailable during each`
-      : t`One restart, the API is unavailable meanwhile`
-  }
   // Even a rolling restart interrupts the API if etcd is unavailable meanwhile.
-  const mayEtcdBeUnavailable = hasEffect(effects, 'etcd-perhaps-away')
-  if (mayEtcdBeUnavailable) {
-    return hasSeveralUpgrades
-      ? t`${upgradeCount} upgrades, the API may be unavailable meanwhile`
-      : t`One restart, the API may be unavailable meanwhile`
+  if (isRollingRestart && !hasEffect(effects, 'etcd-perhaps-away')) {
+    return mayStrandPod
+      ? t`${restarts}, the API is at risk unless each pod can reach its volume`
+      : t`${restarts}, the API stays available`
   }
-  return hasSeveralUpgrades
-    ? t`${upgradeCount} upgrades, the API stays available`
-    : t`One restart, the API stays available`
+  if (mayStrandPod) return t`${restarts}, the API returns only if each pod can reach its volume`
+  if (isRollingRestart) return t`${restarts}, the API may be unavailable meanwhile`
+  return (upgradeCount ?? 1) > 1
+    ? t`${restarts}, the API is unavailable during each`
+    : t`${restarts}, the API is unavailable meanwhile`
 }

@@ -13,7 +13,8 @@ export { type ChangeAnalysis, listChangeEffects } from './effects.ts'
 export { type ChangeEffect, releaseReplacedEffect, explainEffect, summariseEffect } from './effect.ts'
 export { type EffectGroup, effectGroups } from './effect-kinds.ts'
 export {
-  countUpgrades,
+  describeVolumeCondition,
+  listWholeChangeEffects,
   findSeriousConsequenceTitle,
   formatEffectGroupTitle,
   buildChangeHeadline,

@@ -220,7 +220,12 @@ function correctDraft(
   release = renderWithCorrections(release, ruleCorrections, render)
 
   // Round 3: avoid the effects that would harm the running virtual cluster, as far as values can.
-  const lastRound = correctHarmfulEffects(surroundings.precedingRelease, release, render)
+  const lastRound = correctHarmfulEffects(
+    surroundings.precedingRelease,
+    release,
+    render,
+    surroundings.runningRelease,
+  )
   return {
     release: lastRound.release,
     valueCorrections: [...imageCorrections, ...ruleCorrections, ...lastRound.corrections],

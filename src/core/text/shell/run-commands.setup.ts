@@ -36,6 +36,7 @@ const stub = (program: string): string => `${program}() {
   case "$*" in *'{.operation}'* | *'{.spec.volumeName}'* | *'deletionTimestamp}'* | *'{.spec.strategy.type}'* | *'application-set-refresh}'*) return ;; esac
   case "$*" in 'get secret/'*-certs' --output=yaml'*) echo ca.key: a2V5; return ;; esac
   case "$*" in 'get pvc '*'{.status.phase}') echo Bound; return ;; esac
+  case "$*" in 'get persistentvolumes '*=NS:*) echo NS CLAIM; return ;; esac
   case "$*" in 'get job/'*'.type}'*) echo Complete; return ;; esac
   case "$*" in 'config current-context') echo CONTEXT; return ;; esac
   printf '%s' '${outputs[program] ?? ''}'

@@ -23,13 +23,14 @@ import {
   summariseUndoEffects,
 } from './previous-release.ts'
 import { buildRestoreSteps } from './restore-step.ts'
+import { mustStartWithOneMember } from '../../../core/exchange/installers/shared/first-member.ts'
 import { getChartMinor } from '../../../core/cluster/changes/rendered-release.ts'
 
 // The steps of an upgrade plan for the case that an upgrade fails. There are three kinds:
 // - `roll-back` returns to the previous release. This file writes that step.
 // - `restore` restores the backup. It is for a "point of no return": an upgrade that cannot be rolled back.
-// - `finish-or-roll-back` ("If it fails halfway") directly follows an upgrade that Helm may apply only in
-//   part, for example because Kubernetes refuses one of the changes.
+// - `finish-or-roll-back` is for an upgrade that Helm may apply only in part, for example because Kubernetes
+//   refuses one of the changes.
 
 /** Returns the rollback and restore steps for failed upgrades, as far as they apply. */
 export function buildRecoverySteps(
@@ -46,15 +47,23 @@ export function isRecoveryStep({ id }: PlanStep): boolean {
 }
 
 /** Warns that only a backup can undo the upgrade. Returns no blocks if a rollback can undo it. */
-export function buildPointOfNoReturnWarning({
-  undoMethod,
-  targetVersionLabel,
-}: PlannedUpgrade): readonly RunbookBlock[] {
+export function buildPointOfNoReturnWarning(upgrade: PlannedUpgrade): readonly RunbookBlock[] {
+  const { undoMethod, targetVersionLabel } = upgrade
   if (undoMethod.kind === 'roll-back') return []
   const text = targetVersionLabel
     ? t`Point of no return: after ${targetVersionLabel}, only the backup leads back.`
     : t`Point of no return: afterwards, only the backup leads back.`
-  return [runbookBlock.warning(text)]
+  return [text, ...listMigrationRisks(upgrade)].map(runbookBlock.warning)
+}
+
+function listMigrationRisks({ to, effects }: PlannedUpgrade): readonly string[] {
+  const migration = effects.find(({ name }) => name === 'store-copied')
+  if (!migration) return []
+  const memberCount = to.topology.controlPlaneReplicas
+  const startWarning = t`Install starts embedded etcd with one member, because several may form separate clusters. This migration starts ${memberCount} at once, which is untested.`
+  return [mustStartWithOneMember(true, memberCount) && startWarning, migration.detail].filter(
+    (text) => typeof text === 'string',
+  )
 }
 
 function buildRollbackSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly PlanStep[] {

@@ -127,8 +127,8 @@ function listStepIdsInOrder(upgrade: PlannedUpgrade): readonly RemedyStepId[] {
 }
 
 /**
- * Returns the rollback commands for the step `finish-or-roll-back` ("If it fails halfway"). Returns nothing
- * without that step, or if a rollback cannot undo the upgrade.
+ * Returns the rollback commands for the step `finish-or-roll-back`. Returns nothing without that step, or if
+ * a rollback cannot undo the upgrade.
  */
 function buildRollbackIfUseful(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
   const isUseful =

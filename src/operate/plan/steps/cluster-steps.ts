@@ -1,22 +1,24 @@
+import { t } from '../../../i18n/index.ts'
+import { runbookBlock } from '../../runbook/write.ts'
 import { buildPauseAndResumeSteps, keepArgoCdPaused } from '../automation.ts'
 import type { PlanInput, PlannedUpgrade, PlanStep } from '../input.ts'
 import { markStepOptional, type MergeableStep, buildUpgradeSteps } from './upgrade-steps.ts'
-import { buildRecoverySteps } from '../recovery/recovery-steps.ts'
+import { buildRecoverySteps, isRecoveryStep } from '../recovery/recovery-steps.ts'
 
 /**
- * Returns the steps of an upgrade plan that change the cluster: first those of the required upgrades, then
- * those of the optional ones. The user may stop after the required upgrades, so each group pauses and resumes
- * the installer's automatic syncs or rollbacks by itself.
+ * Returns the steps of an upgrade plan that change the cluster: those of the required upgrades, the way back,
+ * and those of the optional upgrades. The user may stop after the required upgrades, so each group pauses and
+ * resumes the installer's automatic syncs or rollbacks by itself.
  */
 export function buildUpgradeAndRecoverySteps(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
 ): readonly MergeableStep[] {
-  const stepsWithContent = buildUpgradeSteps(input, upgrades).filter(({ blocks }) => blocks.length > 0)
-  const steps = insertRecoverySteps(input, upgrades, stepsWithContent)
-  const requiredSteps = surroundWithPause(input, {
+  const steps = buildUpgradeSteps(input, upgrades).filter(({ blocks }) => blocks.length > 0)
+  // The way back is taken while the automation is paused.
+  const pausedSteps = surroundWithPause(input, {
     upgrades: upgrades.filter(({ isOptional }) => !isOptional),
-    steps: steps.filter(({ isOptional }) => !isOptional),
+    steps: [...steps.filter(({ isOptional }) => !isOptional), ...buildRecoverySteps(input, upgrades)],
   })
   const optionalSteps = surroundWithPause(input, {
     upgrades: upgrades.filter(({ isOptional }) => isOptional),
@@ -24,24 +26,17 @@ export function buildUpgradeAndRecoverySteps(
     // The suffix keeps the IDs apart from those of the pause around the required steps.
     adaptAddedStep: (step) => markStepOptional({ ...step, id: `${step.id}-again` }),
   })
-  return [...requiredSteps, ...optionalSteps]
-}
-
-/**
- * Inserts the steps for rollback and restore right after the last required upgrade, because later steps may
- * delete what a rollback or restore needs.
- */
-function insertRecoverySteps(
-  input: PlanInput,
-  upgrades: readonly PlannedUpgrade[],
-  steps: readonly MergeableStep[],
-): readonly MergeableStep[] {
-  const lastRequiredId = upgrades.findLast(({ isOptional }) => !isOptional)?.id
-  // An upgrade may be followed by the step `finish-or-roll-back`, which belongs to it.
-  const lastRequiredIndex = steps.findLastIndex(
-    ({ id, isOptional }) => !isOptional && (id === lastRequiredId || id === 'finish-or-roll-back'),
-  )
-  return steps.toSpliced(lastRequiredIndex + 1, 0, ...buildRecoverySteps(input, upgrades))
+  const resumeStep = pausedSteps.find(({ id }) => id === 'automation-on')
+  const resumeBlocks = resumeStep
+    ? [runbookBlock.text(t`Afterwards, do the step "${resumeStep.title}".`)]
+    : []
+  return [
+    ...pausedSteps.filter((step) => !isRecoveryStep(step)),
+    ...pausedSteps
+      .filter(isRecoveryStep)
+      .map((step) => ({ ...step, blocks: [...step.blocks, ...resumeBlocks] })),
+    ...optionalSteps,
+  ]
 }
 
 /** Either the required or the optional upgrades, with their steps. */

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { applyEditToValues } from '../../../core/apply.ts'
 import type { Finding } from '../../../core/checks/engine/rule.ts'
 import { correctHarmfulEffects, type CorrectedRelease } from '../../../core/cluster/changes/corrections.ts'
-import { summariseEffect } from '../../../core/cluster/changes/effect.ts'
+import { explainEffect } from '../../../core/cluster/changes/effect.ts'
 import { migrateOlderOverrides, correctPinnedImageTag } from '../../../core/cluster/changes/intermediate.ts'
 import type { RenderedRelease } from '../../../core/cluster/changes/rendered-release.ts'
 import { analyseUpgrade } from '../../../core/cluster/changes/upgrade.ts'
@@ -54,11 +54,12 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
     precedingRelease,
     partlyCorrectedRelease,
     (overrides: JsonObject) => rerenderWithValues(input, newRelease, overrides),
+    input.runningRelease,
   )
   const fullyCorrectedRelease = correctionResult.release
   const effectCorrections = correctionResult.corrections.map((correction) => ({
     ...correction,
-    reason: summariseEffect(correction.effect.name),
+    reason: explainEffect(correction.effect),
   }))
 
   const corrections = [...imageTagCorrections, ...errorCorrections, ...effectCorrections]

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { ChangeEffect } from '../../../core/cluster/changes/effect.ts'
 import type { RemedyStepId } from '../../../core/cluster/changes/remedy-steps.ts'
 import type { PrintedCommand } from '../../../core/text/shell/command.ts'
-import { read } from '../../../core/text/values/tree.ts'
+import { formatPath, read } from '../../../core/text/values/tree.ts'
 import { type ChangeToApply, buildApplyAndVerifyBlocks } from '../../runbook/installers.ts'
 import {
   listVolumeClaimRefs,
@@ -12,7 +12,8 @@ import {
 import { databaseProcedures } from '../../runbook/stores/database.ts'
 import { buildStopWorkloadCommands, buildWaitForNoPodsCommand } from '../../runbook/stores/procedure.ts'
 import { type RunbookBlock, kubectl, runbookBlock } from '../../runbook/write.ts'
-import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
+import { readBackupJobSettings } from '../../../core/cluster/topology/host-manifests.ts'
+import { hasPrivateNodes, valuePaths } from '../../../core/cluster/topology/paths.ts'
 
 // Builds the commands and warnings of the longer steps in effect-steps.ts, and finds the effects and
 // workloads that a step applies to.
@@ -198,6 +199,13 @@ export function buildRemoveMigrationFlagBlocks({
     runbookBlock.text(
       t`Remove ${`${etcdPath}.embedded.migrateFromDeployedEtcd`} and ${`${etcdPath}.deploy`} from the values. The upgrade deletes the old etcd.`,
     ),
+    ...(readBackupJobSettings(contextAfterChange.view.effectiveValues)
+      ? [
+          runbookBlock.text(
+            t`Also remove the CronJob of the backup job from ${formatPath(valuePaths.hostManifestsTemplate)}. Keep its volume claim, if it has one, while you need the old backups.`,
+          ),
+        ]
+      : []),
     ...buildApplyAndVerifyBlocks({
       contextAfterChange: installationWithoutEtcd,
       installer,

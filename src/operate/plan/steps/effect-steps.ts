@@ -9,7 +9,7 @@ import { buildConnectCommand } from '../../../core/exchange/installers/shared/co
 import { declarePlaceholderVariable } from '../../../core/text/shell/compose.ts'
 import { getUpgradeTitle } from '../../runbook/installers.ts'
 import { listVolumeClaimRefs } from '../../runbook/runbook-context.ts'
-import { type RunbookBlock, kubectl, runbookBlock } from '../../runbook/write.ts'
+import { type RunbookBlock, kubectl, markAsCheckpoint, runbookBlock } from '../../runbook/write.ts'
 import { buildDeleteCopiesBlocks } from '../synced-copies.ts'
 import {
   type StepWriterInput,
@@ -39,8 +39,6 @@ interface StepWriter {
 }
 
 const claimOwnerColumns = 'custom-columns=CLAIM:.metadata.name,OWNER:.metadata.ownerReferences[*].name'
-const volumeZoneColumns =
-  'custom-columns=CLAIM:.spec.claimRef.name,ONLY_ON:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values'
 
 /**
  * The title and commands of each step that the user performs in the cluster. Steps that only correct the
@@ -48,16 +46,6 @@ const volumeZoneColumns =
  * vCluster.
  */
 export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter>>> = {
-  'check-zones': {
-    title: () => t`Check that nodes match the volumes`,
-    blocks: () => [
-      runbookBlock.titledCommand(
-        t`List the zones of the volumes`,
-        buildShellCommand('kubectl get', 'persistentvolumes', ['--output', volumeZoneColumns]),
-        t`You should see only zones in which the new rules allow nodes. Otherwise, the pod stays Pending.`,
-      ),
-    ],
-  },
   'check-data-node': {
     title: () => t`Keep the pod on the node with the data`,
     blocks: ({ contextBeforeChange }) => [
@@ -178,8 +166,8 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
   'finish-or-roll-back': {
     title: ({ rollback }) =>
       rollback.length > 0
-        ? t`If it fails halfway: finish, or roll back at once`
-        : t`If it fails halfway: finish at once`,
+        ? t`Only if the upgrade fails halfway: finish, or roll back at once`
+        : t`Only if the upgrade fails halfway: finish at once`,
     blocks: (context) => [
       runbookBlock.text(
         t`Changes that were not rejected are applied, and a pod that restarts now may stay down.`,
@@ -202,15 +190,17 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
   'check-copied': {
     title: () => t`Check that the data was copied`,
     blocks: ({ contextAfterChange }) => [
-      runbookBlock.titledCommand(
-        t`Show the log of the control plane`,
-        kubectl(
-          contextAfterChange,
-          'logs',
-          `pod/${contextAfterChange.controlPlane.pods[0] ?? ''}`,
-          ...listLogOptions({ container: contextAfterChange.controlPlane.containerName }),
+      markAsCheckpoint(
+        runbookBlock.titledCommand(
+          t`Show the log of the control plane`,
+          kubectl(
+            contextAfterChange,
+            'logs',
+            `pod/${contextAfterChange.controlPlane.pods[0] ?? ''}`,
+            ...listLogOptions({ container: contextAfterChange.controlPlane.containerName }),
+          ),
+          t`You should see that the etcd database was migrated, and the virtual cluster should still have its objects. Otherwise, stop here: the old etcd still has the data.`,
         ),
-        t`You should see that the etcd database was migrated, and the virtual cluster should still have its objects. Otherwise, stop here: the old etcd still has the data.`,
       ),
     ],
   },

@@ -1,15 +1,27 @@
+import { t } from '../../../i18n/index.ts'
+import { isRecoveryStep } from '../recovery/recovery-steps.ts'
 import { addWrongClusterGuards } from '../../runbook/host-guard.ts'
 import type { RunbookBlock } from '../../runbook/write.ts'
 import { type PlanInput, type PlanStep, getPrintedNames } from '../input.ts'
 
 /**
- * Prepares the steps of an upgrade plan for output: it guards their commands against the wrong cluster, and
- * removes repeated texts.
+ * Prepares the steps of an upgrade plan for output: it guards their commands against the wrong cluster,
+ * names the way back, and removes repeated texts.
  */
 export const addGuardsAndRemoveRepeats = (
   input: PlanInput,
   steps: readonly PlanStep[],
-): readonly PlanStep[] => removeRepeatedTexts(addHostGuards(input, steps))
+): readonly PlanStep[] => removeRepeatedTexts(addHostGuards(input, nameWayBack(steps)))
+
+/** Names the steps by their titles, because the page numbers the way back by itself. */
+function nameWayBack(steps: readonly PlanStep[]): readonly PlanStep[] {
+  const titles = new Set(steps.filter(isRecoveryStep).map(({ title }) => `"${title}"`))
+  if (titles.size === 0) return steps
+  const wayBack = t`The way back is the step ${[...titles].reduce((list, title) => t`${list} or ${title}`)}.`
+  const addWayBack = (block: RunbookBlock): RunbookBlock =>
+    block.kind === 'command' && block.isCheckpoint ? { ...block, note: `${block.note} ${wayBack}` } : block
+  return steps.map((step) => (isRecoveryStep(step) ? step : { ...step, blocks: step.blocks.map(addWayBack) }))
+}
 
 /**
  * Adds the checks that kubectl points to the host cluster. Standalone and the Docker driver have no host
@@ -32,10 +44,9 @@ function removeRepeatedTexts(steps: readonly PlanStep[]): readonly PlanStep[] {
   for (const step of steps) {
     // The user may skip a recovery step, so its texts are not recorded as shown. A recovery step keeps all
     // its paragraphs and warnings, and loses only the repeated notes of commands.
-    const isRecoveryStep = step.id === 'roll-back' || step.id === 'restore'
     const isOptionalBackup = step.id === 'back-up' && step.isOptional
     const blocks =
-      isRecoveryStep || isOptionalBackup
+      isRecoveryStep(step) || isOptionalBackup
         ? step.blocks.map((block) => removeShownCommandNote(block, shownTexts))
         : removeRepeatsAndRecordTexts(step, shownTexts)
     shortenedSteps.push(copyStepForOutput(step, blocks))

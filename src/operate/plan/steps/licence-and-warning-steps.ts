@@ -4,7 +4,9 @@ import { getChartMinorNumber, type RenderedRelease } from '../../../core/cluster
 import { listEnabledProFeatures } from '../../../core/cluster/topology/pro-features.ts'
 import { installerSupportById } from '../../../core/exchange/installers/tools.ts'
 import { buildPlatformConnection } from '../../../core/exchange/installers/shared/connect-platform.ts'
-import { formatPath } from '../../../core/text/values/tree.ts'
+import type { Edit } from '../../../core/config.ts'
+import type { Path } from '../../../core/text/json.ts'
+import { doPathsOverlap, formatPath, getAtPath } from '../../../core/text/values/tree.ts'
 import { buildLicenceBlocks } from '../../runbook/install.ts'
 import { type RunbookBlock, runbookBlock } from '../../runbook/write.ts'
 import { findFindingsOnlyInRelease } from '../findings.ts'
@@ -83,23 +85,37 @@ export function buildWarningSteps(
 }
 
 /**
- * Lists the edits that fix an error, or else names the setting. Fixes are written for new installations, so
- * each is simulated first, and a warning is not worth that risk.
+ * Lists the edits that fix an error, or else names a setting that a running virtual cluster can change. Fixes
+ * are written for new installations, so each is simulated first, and a warning is not worth that risk.
  */
 function buildFixBlocks(
   input: PlanInput,
   { from, to }: PlannedUpgrade,
-  finding: Finding,
+  { fix, severity, paths }: Finding,
 ): readonly RunbookBlock[] {
-  const { fix, severity } = finding
-  const edits = severity === 'error' ? (fix?.patch.edits ?? []) : []
-  const renderWithEdits = () => rerenderWithValues(input, to, edits.reduce(applyEditToValues, to.overrides))
-  if (fix && edits.length > 0 && createEditSimulator(from, to, renderWithEdits)(edits) === 'harmless') {
+  const simulate = createEditSimulator(from, to, (edits) =>
+    rerenderWithValues(input, to, edits.reduce(applyEditToValues, to.overrides)),
+  )
+  const fixEdits = fix?.patch.edits ?? []
+  if (fix && severity === 'error' && fixEdits.length > 0 && simulate(fixEdits) === 'harmless') {
     return [
       runbookBlock.introduction(t`${fix.title}, from this version on:`),
-      ...runbookBlock.list(edits.map((edit) => formatPlanEdit(input, edit))),
+      ...runbookBlock.list(fixEdits.map((edit) => formatPlanEdit(input, edit))),
     ]
   }
-  const [mainPath] = finding.paths
-  return mainPath ? [runbookBlock.text(t`The setting is ${formatPath(mainPath)}.`)] : []
+  const changeablePath = paths.find((path) => {
+    const isEditedByFix = fixEdits.some((edit) => doPathsOverlap(edit.path, path))
+    return simulate(isEditedByFix ? fixEdits : [buildTrialEdit(to, path)]) !== 'harmful'
+  })
+  if (changeablePath) return [runbookBlock.text(t`The setting is ${formatPath(changeablePath)}.`)]
+  if (paths.length === 0) return []
+  return [runbookBlock.text(t`Only a new virtual cluster can change this: leave it as it is here.`)]
+}
+
+/** Without a fix, any other value stands for what the user would enter. */
+function buildTrialEdit({ effectiveValues }: RenderedRelease, path: Path): Edit {
+  const value = getAtPath(effectiveValues, path)
+  if (typeof value === 'boolean') return { op: 'set', path, value: !value }
+  if (typeof value === 'number') return { op: 'set', path, value: value + 2 }
+  return value === '' ? { op: 'set', path, value: 'other' } : { op: 'unset', path }
 }

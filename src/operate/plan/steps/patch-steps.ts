@@ -126,7 +126,7 @@ function buildApplyPatchBlocks(
   return [
     ...warningBlocks,
     input.replacesFile
-      ? buildReplaceFileBlock(input, patchFileName, files)
+      ? buildReplaceFileBlock(input, patch)
       : runbookBlock.command(
           [buildGitApplyCommand(patchFileName, files), ...buildLockUpdateCommands([patch])],
           t`If Git rejects the patch because you have edited lines near it, make its changes manually.`,
@@ -139,10 +139,10 @@ function buildApplyPatchBlocks(
 /** With several upgrades, the download has a folder for each, named after its patch. */
 function buildReplaceFileBlock(
   input: PlanInput,
-  patchFileName: string,
-  [file = '']: readonly string[],
+  { name: patchFileName, files: [file = ''], isOptional }: UpgradePatch & { readonly name: string },
 ): RunbookBlock {
-  const hasFolders = listPatches(input).filter(isAppliedWithGit).length > 1
+  const patchesInDownload = listPatches(input).filter((patch) => patch.isOptional === isOptional)
+  const hasFolders = patchesInDownload.filter(isAppliedWithGit).length > 1
   return runbookBlock.introduction(
     hasFolders
       ? t`Replace ${file} with ${patchFileName.replace(/\.patch$/, '/') + file} from the download, and keep a copy of the old file. If you have edited it meanwhile, open it again first.`

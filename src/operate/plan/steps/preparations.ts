@@ -32,6 +32,7 @@ import {
 } from '../input.ts'
 import { buildKnownDefectWarnings } from '../known-defects.ts'
 import { buildPatchCheckBlocks } from './patch-steps.ts'
+import { buildVolumeCheckSteps } from './volume-check-step.ts'
 import { buildPermissionSteps } from '../permissions.ts'
 import { buildHostlessCheckBlocks } from '../without-host.ts'
 
@@ -50,6 +51,7 @@ export function buildPreparationSteps(
   return [
     buildCheckWhatRunsStep(input),
     ...buildHostCheckSteps(hostChecks),
+    ...buildVolumeCheckSteps(input, upgrades),
     ...buildMirrorSteps(input, upgrades),
     ...buildPermissionSteps(input, upgrades),
     ...buildMaintenanceWindowSteps(upgrades),

@@ -153,7 +153,7 @@ test.each([
   ['orphan-statefulset', 'pause edit-files orphan-statefulset upgrade'],
   ['orphan-service', 'pause edit-files orphan-service upgrade'],
   ['stop-first', 'pause edit-files stop-first upgrade'],
-  ['check-zones', 'check-zones edit-files upgrade'],
+  ['check-data-node', 'check-data-node edit-files upgrade'],
 ] as const)('Flux is paused and the files are changed in time for %s', async (step, order) => {
   const patches = new Map([['upgrade', { name: 'a.patch', files: ['a.yaml'], instructions: [] }]])
   const input = { ...(await unchanged('flux')), patchesByUpgradeId: patches }

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { createEffect, getEffectGroup, summariseEffect } from '../../../core/cluster/changes/effect.ts'
 import { buildChangeRows } from '../../../core/cluster/changes/index.ts'
-import { renderedState } from '../../../core/cluster/changes/rendered-release.fixture.ts'
 import { formatGroupNote, formatPlannedChangeTitle, type PlannedChange } from './describe-change.ts'
 import { planChange, unknownFieldsReport } from './planned-change.fixture.ts'
 
@@ -48,20 +47,30 @@ test('a note promises no restart only if all values and fields are known', () =>
   expect(known).not.toContain('conditions')
 })
 
-const etcd = { affectedComponent: 'etcd' } as const
+const pin = (tag: string) => ({ controlPlane: { distro: { k8s: { image: { tag } } } } })
 
 test.each([
-  { minor: '0.35', worst: createEffect('api-away'), rest: /^$/ },
-  { minor: '0.34', worst: createEffect('api-away'), rest: /^ This .* 2 upgrades\.$/ },
-  { minor: '0.34', worst: createEffect('etcd-away', [], etcd), rest: /^ This .* changes etcd\.$/ },
-])('from $minor, the note on $worst.name says how often it happens', async ({ minor, worst, rest }) => {
-  const effects = [worst, createEffect('etcd-rolling', [], etcd)]
-  const upgrade = {
-    ...withConditions(0),
-    from: await renderedState(minor, {}),
-    effects,
-    unreadableValuesNotes: ['a'],
-  }
-  expect(formatGroupNote('restarts', upgrade).replace(summariseEffect(worst.name), '')).toMatch(rest)
-  expect(formatPlannedChangeTitle(upgrade, [])).toMatch(/^red, 0\.3[45]\.\d to 0\.36\.1: /)
+  { from: ['0.35', pin('v1.33.4')], to: ['0.36', {}], count: '4 upgrades', first: 'Keep v1.33.4' },
+  { from: ['0.34', pin('v1.32.1')], to: ['0.36', pin('v1.35.0')], count: '4 upgrades', first: 'Set v1.33.4' },
+  // The upgrades of Kubernetes are optional here.
+  {
+    from: ['0.35', pin('v1.32.1')],
+    to: ['0.36', pin('v1.32.1')],
+    count: 'One restart',
+    first: 'Check what runs',
+  },
+] as const)(
+  'the title counts the required upgrades in the steps: $first',
+  async ({ from, to, count, first }) => {
+    const upgrade = await planChange(from, to)
+    expect(formatPlannedChangeTitle(upgrade, [])).toContain(`: ${count}, the API`)
+    expect(upgrade.plan.steps[0]?.title).toBe(first)
+  },
+)
+
+test('the note names every restart', () => {
+  const effects = [createEffect('etcd-rolling'), createEffect('rolling')]
+  expect(formatGroupNote('restarts', { ...withConditions(0), effects })).toBe(
+    `${summariseEffect('rolling')} ${summariseEffect('etcd-rolling')}`,
+  )
 })

@@ -1,7 +1,8 @@
 import { t } from '../../../i18n/index.ts'
-import { summariseEffect } from '../../../core/cluster/changes/effect.ts'
+import { explainEffect } from '../../../core/cluster/changes/effect.ts'
 import {
-  countUpgrades,
+  describeVolumeCondition,
+  listWholeChangeEffects,
   type ChangeEffect,
   type EffectGroup,
   buildChangeHeadline,
@@ -10,7 +11,7 @@ import {
   type ChangedValueRow,
   type RenderedRelease,
 } from '../../../core/cluster/changes/index.ts'
-import type { Plan } from '../../../operate/plan/plan.ts'
+import { countRequiredUpgrades, type Plan } from '../../../operate/plan/plan.ts'
 import {
   findInstallerHeadline,
   type InstallerReport,
@@ -65,7 +66,7 @@ function countConditions({ plan }: PlannedChange): number {
 }
 
 function describeWorstEffect(
-  { from, to, effects, unreadableValuesNotes, installerReport }: PlannedChange,
+  { plan, effects, unreadableValuesNotes, installerReport }: PlannedChange,
   changedValueRows: readonly ChangedValueRow[],
 ): string {
   // A value in the group `take-back` causes damage. A value in the group `refused` makes the upgrade fail.
@@ -79,13 +80,14 @@ function describeWorstEffect(
   // The values that we can read may look harmless, while those that we cannot read do harm.
   const hasUnreadableValues = unreadableValuesNotes.length > 0
   if (hasUnreadableValues && !areValuesHarmful) return t`The effect cannot be determined from these files`
-  return buildChangeHeadline(changedValueRows, effects, countUpgrades(from, to, effects)).title
+  return buildChangeHeadline(changedValueRows, effects, countRequiredUpgrades(plan) || null).title
 }
 
 /** Returns the note for a group of changed settings with the same effect. The note may be empty. */
 export function formatGroupNote(group: EffectGroup, change: PlannedChange): string {
-  const effectSummary = formatEffectGroupNote(group, listCertainEffects(change))
-  return group === 'restarts' ? formatRestartNote(effectSummary, change) : effectSummary
+  return group === 'restarts'
+    ? formatRestartNote(change)
+    : formatEffectGroupNote(group, listCertainEffects(change))
 }
 
 /**
@@ -101,28 +103,20 @@ function listCertainEffects({
   return mayHaveOtherEffects ? effects.filter(({ name }) => name !== 'no-restart') : effects
 }
 
-/**
- * Returns a note that says what restarts, how often, and whether the change has conditions.
- * @param restartSummary the sentence that says what restarts, or '' if there is none
- */
-function formatRestartNote(restartSummary: string, change: PlannedChange): string {
-  const sentences: string[] = []
-  if (restartSummary !== '') sentences.push(restartSummary, ...describeRepetition(restartSummary, change))
+/** Returns a note that names every restart, how often it happens, and whether the change has conditions. */
+function formatRestartNote(change: PlannedChange): string {
+  const restarts = listWholeChangeEffects('restarts', change.effects)
+  const upgradeCount = countRequiredUpgrades(change.plan)
+  const upgrades = change.plan.upgrades.filter(({ isOptional }) => !isOptional)
+  const isInEachUpgrade = ({ name }: ChangeEffect): boolean =>
+    upgrades.length === upgradeCount &&
+    upgrades.every(({ effects }) => effects.some((effect) => effect.name === name))
+  const repeatedRestarts = upgradeCount > 1 ? restarts.filter(isInEachUpgrade) : []
+  const otherRestarts = restarts.filter((restart) => !repeatedRestarts.includes(restart))
+  const sentences = repeatedRestarts.map(explainEffect)
+  if (repeatedRestarts.length > 0) sentences.push(t`This applies to each of the ${upgradeCount} upgrades.`)
+  if (upgradeCount > 1 && otherRestarts.length > 0) sentences.push(t`In at least one upgrade:`)
+  sentences.push(...otherRestarts.map(explainEffect), ...describeVolumeCondition(change.effects))
   if (countConditions(change) > 0) sentences.push(t`This requires the conditions in the plan.`)
   return sentences.join(' ')
-}
-
-/**
- * Returns a sentence on how often the restart happens, or none if it happens once. A change across several
- * minor versions takes one upgrade for each version.
- */
-function describeRepetition(restartSummary: string, { from, to, effects }: PlannedChange): readonly string[] {
-  const upgradeCount = countUpgrades(from, to, effects)
-  if (upgradeCount === 1) return []
-  // Find out whether `restartSummary` is the summary of an effect on etcd.
-  const isEtcdRestart = effects.some(
-    ({ name, affectedComponent }) => affectedComponent === 'etcd' && summariseEffect(name) === restartSummary,
-  )
-  if (isEtcdRestart) return [t`This applies to each upgrade that changes etcd.`]
-  return [t`This applies to each of the ${upgradeCount} upgrades.`]
 }

@@ -347,10 +347,17 @@ const effectRules: readonly EffectRule[] = [
     id: 'placement-changed',
     effects: ['placement-changed'],
     title: 'The pod may be unable to reach its volume',
-    why: 'The volume ties its pod to the zone where it was created. Without an allowed node there, the pod stays Pending.',
+    why: 'A volume may tie its pod to one node or zone. If a new rule excludes that place, or lets only one replica run there, the pod stays Pending. The plan has a step that checks this.',
     docs: ['kubernetes/website content/en/docs/concepts/storage/persistent-volumes.md'],
     badExamples: [
       upgradeExample({ after: { [`${statefulSetSetting}.scheduling.nodeSelector`]: { zone: 'b' } } }),
+      upgradeExample({
+        before: deployedEtcd,
+        after: {
+          ...deployedEtcd,
+          'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.nodeSelector': { zone: 'b' },
+        },
+      }),
     ],
   },
   {

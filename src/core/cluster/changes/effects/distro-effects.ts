@@ -1,8 +1,14 @@
+import { t } from '../../../../i18n/index.ts'
 import { findDataLocation, isStoreInsideControlPlane } from '../../topology/data-location.ts'
 import { listEnabledDistros, resolveDistro } from '../../topology/distro.ts'
 import { splitDottedPath } from '../../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
-import { findReleaseObjects, getChartMinorNumber, type RenderedRelease } from '../rendered-release.ts'
+import {
+  findReleaseObjects,
+  getChartMinorNumber,
+  readReleaseValue,
+  type RenderedRelease,
+} from '../rendered-release.ts'
 import { isSameVolume } from './data-loss.ts'
 import { getReleaseStore } from './stores.ts'
 
@@ -37,7 +43,16 @@ export function listDistroChangeEffects(
   const canConvert = oldDistro === 'k3s' && newMinor >= firstMinorConvertingK3s
   if (!canConvert) return [createEffect(hasDistroCheck ? 'distro-refused' : 'distro-unchecked', paths)]
 
-  const effects = [createEffect(hasDistroCheck ? 'distro-converted' : 'distro-converted-late', paths)]
+  // Source: loft-sh/vcluster pull request 4046, which was not merged.
+  const syncsNodes = readReleaseValue(runningRelease, 'sync.fromHost.nodes.enabled') === true
+  const detail = t`Synced nodes keep the finalizer wrangler.cattle.io/node of k3s, so a deleted node stays until you remove it.`
+  const effects = [
+    createEffect(
+      hasDistroCheck ? 'distro-converted' : 'distro-converted-late',
+      paths,
+      syncsNodes ? { detail } : {},
+    ),
+  ]
   // If the store is outside the control-plane pod, the conversion must recreate all pods of the tenants.
   const isStoreInControlPlanePod = isStoreInsideControlPlane(getReleaseStore(newRelease))
   if (!isStoreInControlPlanePod) effects.push(createEffect('tenant-pods-recreated', paths))

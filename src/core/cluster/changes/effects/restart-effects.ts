@@ -1,10 +1,8 @@
 import { hasDefect } from '../../../chart/facts/defects.ts'
 import { competesForVolume, staysAvailable } from '../../topology/availability.ts'
-import { findDataLocation } from '../../topology/data-location.ts'
 import type { Store } from '../../topology/topology.ts'
 import type { Workload } from '../../topology/workloads.ts'
-import type { JsonObject } from '../../../text/json.ts'
-import { isSameJson, splitDottedPath } from '../../../text/values/tree.ts'
+import { isSameJson } from '../../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
 import type { EffectId } from '../effect-kinds.ts'
 import { listApproximatedChartVersions } from '../image-versions.ts'
@@ -17,6 +15,7 @@ import {
 } from '../rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
 import { listFileOwnerEffects } from './file-owners.ts'
+import { listVolumePlacementEffects } from './volume-placement.ts'
 
 // Predicts which pods restart when a running release is replaced by a new one, and whether the API stays
 // available. In the IDs of effects, `away` is a short interruption, and `down` an outage that lasts.
@@ -32,8 +31,6 @@ const fatalEffectIds: readonly EffectId[] = [
 
 /** The fatal effects that stop the old pods as well. */
 const effectIdsThatStopOldPods: readonly EffectId[] = ['service-removed', 'account-removed']
-
-const placementKeys = ['nodeSelector', 'affinity', 'tolerations', 'topologySpreadConstraints']
 
 /**
  * Lists the effects of a change on the pods of the control plane and of etcd. `otherEffects` are the effects
@@ -54,7 +51,7 @@ export function listRestartEffects(
       getReleaseStore(newRelease),
       fatalEffects,
     ),
-    ...listVolumeAccessEffects(oldControlPlane, newControlPlane),
+    ...listVolumePlacementEffects(oldRelease, newRelease),
     ...listFileOwnerEffects(oldRelease, newRelease),
     ...listRolloutQuotaEffects(oldControlPlane, newRelease),
     ...listEtcdRestartEffects(oldRelease, newRelease),
@@ -136,29 +133,4 @@ function listEtcdRestartEffects(
 
 function createEtcdEffect(effectId: EffectId): ChangeEffect {
   return createEffect(effectId, [], { affectedComponent: 'etcd' })
-}
-
-/** Warns if the restarted control plane may be unable to use its existing volume. */
-function listVolumeAccessEffects(
-  oldWorkload: Workload | null,
-  newWorkload: Workload | null,
-): readonly ChangeEffect[] {
-  if (!hasReplicas(oldWorkload) || !hasReplicas(newWorkload)) return []
-  if (!hasDataOnClaim(oldWorkload) || !hasDataOnClaim(newWorkload)) return []
-  return listPlacementEffects(oldWorkload.podSpec, newWorkload.podSpec)
-}
-
-function hasDataOnClaim(workload: Workload): boolean {
-  const { kind } = findDataLocation(workload)
-  const hasClaimPerPod = kind === 'claims'
-  const hasOneSharedClaim = kind === 'claim'
-  return hasClaimPerPod || hasOneSharedClaim
-}
-
-/** New scheduling rules may exclude the zone of the volume. */
-function listPlacementEffects(oldPod: JsonObject, newPod: JsonObject): readonly ChangeEffect[] {
-  const changedKeys = placementKeys.filter((key) => !isSameJson(oldPod[key] ?? null, newPod[key] ?? null))
-  if (changedKeys.length === 0) return []
-  const changedPaths = changedKeys.map((key) => splitDottedPath(`controlPlane.statefulSet.scheduling.${key}`))
-  return [createEffect('placement-changed', changedPaths)]
 }

@@ -1,3 +1,5 @@
+import { t } from '../../../../i18n/index.ts'
+import { readBackupJobSettings } from '../../topology/host-manifests.ts'
 import { parseDatabaseAddress } from '../../topology/data-source.ts'
 import { storeEnabledPaths } from '../../topology/stores.ts'
 import type { Store } from '../../topology/topology.ts'
@@ -54,12 +56,20 @@ function listSwitchEffects(
   const causingPaths = listSwitchPaths(oldStore, newStore)
 
   // 1. Two switches copy the data, and are never refused. vCluster officially supports only the first.
-  if (isDeployedEtcdDataCopied(oldRelease, newRelease)) return [createEffect('store-copied', causingPaths)]
+  if (isDeployedEtcdDataCopied(oldRelease, newRelease)) {
+    const hasBackupJob = readBackupJobSettings(oldRelease.effectiveValues) !== null
+    const detail = t`The backup job reads only deployed etcd, so its backups end: set up others.`
+    return [createEffect('store-copied', causingPaths, hasBackupJob ? { detail } : {})]
+  }
   const isFromSqliteToEmbeddedEtcd = oldStore === 'sqlite' && newStore === 'embedded-etcd'
   if (isFromSqliteToEmbeddedEtcd) return [createEffect('store-copy-unsupported', causingPaths)]
 
   // 2. After any other switch that is not refused, the control plane starts with an empty store.
   const emptyStoreEffect = createEmptyStoreEffect(newRelease, causingPaths)
+  if (oldStore === 'deployed-etcd' && newStore === 'embedded-etcd')
+    return [
+      { ...emptyStoreEffect, detail: t`To migrate the data instead, set ${etcdMigrationDottedPath}: true.` },
+    ]
   if (isAcceptedDespiteStoreRecord(oldRelease, newRelease)) return [emptyStoreEffect]
 
   // 3. The remaining switches are refused if there is a store record, which depends on the first
