@@ -79,6 +79,12 @@ test.each<{
     added: ['helmrelease-0.31.yaml'],
   },
   {
+    situation: 'Terraform, which reads every .tf file',
+    more: { installer: { ...flux, tool: 'terraform' }, hasInstallerFile: true },
+    applied: ['old', 'old', 'old', 'new'],
+    added: ['main-0.31.tf.txt'],
+  },
+  {
     situation: 'Flux and the old format',
     more: { installer: flux, hasLegacyValuesFormat: true },
     applied: ['old', 'old', 'old', 'new'],
@@ -99,7 +105,7 @@ test.each<{
     expect(perUpgrade.map(({ file }) => file)).toEqual(applied)
     expect(perUpgrade.flatMap(({ addedFileName }) => addedFileName ?? [])).toEqual(added)
     expect(filesToCreate).toMatchObject(
-      added.map((name) => ({ name, isWholeInstallerFile: name.startsWith('helm') })),
+      added.map((name) => ({ name, isWholeInstallerFile: /^(helm|main)/.test(name) })),
     )
   },
 )
