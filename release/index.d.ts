@@ -352,6 +352,18 @@ export interface Outlook {
   readonly headerVersion?: string
   /** Whether the API survives the failure of any one node or zone. */
   readonly outlives: { readonly node: Assurance; readonly zone: Assurance }
+  /** If the host facts show where the pods of this release run, what follows from that. */
+  readonly running?:
+    | {
+        readonly pods: readonly { readonly pod: string; readonly node: string | null }[]
+        /** For the nodes that you fail, or else for each node with a pod. Without `nodes`, it is down already. */
+        readonly outcomes: readonly {
+          readonly nodes: readonly string[]
+          readonly state: 'works' | 'partly' | 'down' | 'unknown'
+          readonly text: string
+        }[]
+      }
+    | undefined
   /** Where the pods will probably run. */
   readonly pods: readonly {
     readonly pod: string
