@@ -31,6 +31,8 @@ test(
     await screen.findByText('No changes to the running cluster')
     await user.selectOptions(screen.getByRole('combobox', { name: 'Target version' }), '0.38')
     await screen.findByText(/Test the upgrade to 0.38 on a copy first/)
+    // It takes two upgrades.
+    expect(screen.queryAllByText(/One restart/)).toEqual([])
     expect(config().release).toMatchObject({ name: 'team', namespace: 'tenants' })
 
     dispatchEdit({ edits: [{ op: 'set', path: etcd, value: 5 }] })

@@ -125,11 +125,15 @@ export function analyseRunningChanges(
   // leaves out secrets.
   const hasMissingValues = isChangeImpactUnknown(config)
   const comparison = { runningRelease, newRelease, effects, hasMissingValues }
+  // Only the plan can count several upgrades, because it adds some of its own.
+  const takesSeveralUpgrades =
+    (route !== 'direct' && route.length > 0) ||
+    hasEffect(effects, 'minors-skipped', 'patch-first', 'kubernetes-skips', 'store-copied')
   return {
     ...comparison,
     chart: loadedChart,
     render: (overrides) => renderReleaseForComparison({ ...config, overrides }, loadedChart, fastEncodings),
-    describeWorstEffect: createWorstEffectDescriber(comparison),
+    describeWorstEffect: createWorstEffectDescriber(comparison, takesSeveralUpgrades ? null : 1),
   }
 }
 
@@ -227,6 +231,7 @@ function getIntermediateUpgrades(
  */
 function createWorstEffectDescriber(
   comparison: Pick<ChangeAnalysis, 'runningRelease' | 'newRelease' | 'effects' | 'hasMissingValues'>,
+  upgradeCount: 1 | null,
 ): () => WorstEffectTexts {
   const { runningRelease, newRelease, effects, hasMissingValues } = comparison
   let worstEffectTexts: WorstEffectTexts | null = null
@@ -244,8 +249,7 @@ function createWorstEffectDescriber(
     worstEffectTexts ??= buildChangeHeadline(
       buildChangeRows(runningRelease, newRelease, effects),
       effects,
-      // Only the plan knows how many upgrades these effects take.
-      hasEffect(effects, 'minors-skipped', 'patch-first', 'kubernetes-skips', 'store-copied') ? null : 1,
+      upgradeCount,
     )
     return worstEffectTexts
   }
