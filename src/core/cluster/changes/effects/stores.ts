@@ -66,11 +66,11 @@ function listSwitchEffects(
 
   // 2. After any other switch that is not refused, the control plane starts with an empty store.
   const emptyStoreEffect = createEmptyStoreEffect(newRelease, causingPaths)
-  if (oldStore === 'deployed-etcd' && newStore === 'embedded-etcd')
-    return [
-      { ...emptyStoreEffect, detail: t`To migrate the data instead, set ${etcdMigrationDottedPath}: true.` },
-    ]
-  if (isAcceptedDespiteStoreRecord(oldRelease, newRelease)) return [emptyStoreEffect]
+  if (isAcceptedDespiteStoreRecord(oldRelease, newRelease)) {
+    const canMigrate = oldStore === 'deployed-etcd' && newStore === 'embedded-etcd'
+    const detail = t`To migrate the data instead, set ${etcdMigrationDottedPath}: true.`
+    return [canMigrate ? { ...emptyStoreEffect, detail } : emptyStoreEffect]
+  }
 
   // 3. The remaining switches are refused if there is a store record, which depends on the first
   //    installation.
