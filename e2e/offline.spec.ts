@@ -37,15 +37,20 @@ test.use({ serviceWorkers: 'allow' })
 
 let site: Served
 let build: string
+/** As behind a CDN that has the new worker, but still the previous page. */
+let isPageStale: boolean
 /** The deployed build. Each new one has a different worker and page. */
 const changed: NonNullable<ServeOptions['change']> = (file, body) => {
   if (build === '1') return body
   if (file === 'sw.js') return body.toString().replace(/version:`\w+`/, `version:\`build-${build}\``)
-  return file === 'index.html' ? body.toString().replace('<html', `<html data-build="${build}"`) : body
+  if (file !== 'index.html') return body
+  if (isPageStale) return body.toString().replace('assets/index-', 'assets/index-old-')
+  return body.toString().replace('<html', `<html data-build="${build}"`)
 }
 
 test.beforeEach(async () => {
   build = '1'
+  isPageStale = false
   site = await serveFolder(dist, path, { change: changed })
 })
 test.afterEach(() => site.stop())
@@ -129,6 +134,34 @@ test('a new version waits for the user, keeps the work, and does not affect othe
   expect(await shownBuild(other.page)).toBeNull()
   await other.step('Persistence')
   other.expectClean()
+})
+
+test('an update with a stale page leaves the stored site working, and succeeds later', async ({
+  wizard,
+  page,
+  context,
+}) => {
+  test.slow()
+  await page.goto(site.url)
+  await isWhole(page)
+  build = '2'
+  isPageStale = true
+  const stateAfterInstalling = await page.evaluate(async () => {
+    const { installing } = await (await navigator.serviceWorker.ready).update()
+    await new Promise((resolve) => installing?.addEventListener('statechange', resolve))
+    return installing?.state
+  })
+  expect(stateAfterInstalling).toBe('redundant')
+
+  await context.setOffline(true)
+  await page.goto(`${site.url}?offline#start`)
+  await wizard.step('Persistence')
+  await context.setOffline(false)
+  isPageStale = false
+  await page.goto(`${site.url}?later#start`)
+  await isOffered(page)
+  await page.getByRole('button', { name: 'Reload', exact: true }).click()
+  await expect.poll(() => shownBuild(page)).toBe('2')
 })
 
 test('Reload does not wait for a stuck update, which is then offered again', async ({ wizard, page }) => {

@@ -79,9 +79,13 @@ function precacheOf(bundle: Bundle, extra: ReadonlyMap<string, Uint8Array>): Pre
   for (const file of files) hash.update(`${file}\0`).update(contents.get(file) ?? '')
   const first = firstLoad(bundle)
   const isShell = (file: string): boolean => first.has(file) || extra.has(file)
+  const page = String(contents.get('index.html'))
+  const pageAssets = files.filter((file) => file.startsWith('assets/') && page.includes(file))
+  if (pageAssets.length === 0) throw new Error('The page names no asset, so its build cannot be recognised')
   return {
     version: hash.digest('hex').slice(0, 16),
     firstScreenFiles: ['./', ...files.filter((file) => file !== 'index.html' && isShell(file))],
     otherFiles: files.filter((file) => file !== 'index.html' && !isShell(file)),
+    pageAssets,
   }
 }

@@ -9,6 +9,8 @@ export interface Precache {
   readonly firstScreenFiles: readonly string[]
   /** All other files: later steps, the editor, and facts of older charts. */
   readonly otherFiles: readonly string[]
+  /** The scripts, styles and fonts that the page names. Their content hashes identify its build. */
+  readonly pageAssets: readonly string[]
 }
 
 /** The worker's environment, which tests replace. */
@@ -158,6 +160,21 @@ async function listOldCacheNames(environment: WorkerEnvironment): Promise<readon
 const stripRedirectFlag = (response: Response): Response =>
   response.redirected ? new Response(response.body, { headers: response.headers }) : response
 
+/**
+ * After a deployment, a CDN may still deliver the previous page, whose scripts are gone. Some servers also
+ * answer a missing script with a page. The page is not compared as a whole, because proxies add to it.
+ */
+async function isOfOwnBuild(
+  { precache }: WorkerEnvironment,
+  relativeUrl: string,
+  response: Response,
+): Promise<boolean> {
+  if (isContentHashedUrl(relativeUrl)) return !response.headers.get('content-type')?.startsWith('text/html')
+  if (relativeUrl !== pageUrl) return true
+  const html = await response.clone().text()
+  return precache.pageAssets.every((asset) => html.includes(asset))
+}
+
 /** Caches one file, copied from an older build's cache if it is unchanged. False if it is unavailable. */
 async function cacheFile(
   environment: WorkerEnvironment,
@@ -171,7 +188,7 @@ async function cacheFile(
     const response =
       cachedCopy ??
       (await environment.fetch(url, { cache: hasContentHash ? 'default' : 'no-cache', priority: 'low' }))
-    if (!response.ok) return false
+    if (!response.ok || !(await isOfOwnBuild(environment, relativeUrl, response))) return false
     await cache.put(url, stripRedirectFlag(response))
     return true
   } catch {

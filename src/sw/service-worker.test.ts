@@ -46,6 +46,23 @@ describe('fillCache', () => {
     expect(fetched).toEqual(['assets/b-1.js'])
   })
 
+  const ownPage = '<html> assets/a-1.js assets/a-1.css'
+  test.each([
+    { answer: 'the previous page', address: './', body: '<html> assets/a-0.js assets/a-1.css' },
+    { answer: 'a page with other styles', address: './', body: '<html> assets/a-1.js assets/a-0.css' },
+    { answer: 'a page instead of a script', address: 'assets/b-1.js', body: ownPage },
+  ])('does not store $answer, and asks again later', async ({ address, body }) => {
+    const server = online().set('./', `${ownPage} <script src="/assets/proxy.js">`)
+    const rightBody = server.get(address) ?? ''
+    const { site } = makeSite('1', server, undefined, ['assets/a-1.js', 'assets/a-1.css'])
+    server.set(address, body)
+    expect(await fillCache(site, all)).toBe(false)
+    server.set(address, rightBody)
+    expect(await fillCache(site, all)).toBe(true)
+    server.clear()
+    expect(await text(respondFromCache(site, request(address)))).toBe(rightBody)
+  })
+
   test('skips files that are already there', async () => {
     const { site } = makeSite('1', online())
     await fillCache(site, [all[0] ?? '', all[2] ?? ''])

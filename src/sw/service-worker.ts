@@ -28,6 +28,7 @@ const takeOverRetryMs = 3000
 
 async function install(): Promise<void> {
   const isFirstScreenCached = await fillCache(environment, environment.precache.firstScreenFiles)
+  // The previous worker then keeps its cache, and the browser tries again on the next visit.
   if (!isFirstScreenCached) throw new Error('The page could not be kept')
   // Workers up to 1.8.0 serve their page even without its parts, and that page cannot offer an update.
   if (!(await isActiveCacheIncomplete())) return

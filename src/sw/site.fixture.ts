@@ -43,7 +43,12 @@ export const scope = 'https://host.test/wizard/'
  * A site with one page and two files. `server` contains the network responses by address relative to the
  * scope.
  */
-export function makeSite(version: string, server: Map<string, string>, caches = new MemoryCaches()) {
+export function makeSite(
+  version: string,
+  server: Map<string, string>,
+  caches = new MemoryCaches(),
+  pageAssets: readonly string[] = [],
+) {
   const fetched: string[] = []
   const site = {
     scope,
@@ -51,6 +56,7 @@ export function makeSite(version: string, server: Map<string, string>, caches = 
       version,
       firstScreenFiles: ['./', 'assets/a-1.js'],
       otherFiles: ['assets/b-1.js', 'icon.png'],
+      pageAssets,
     },
     caches,
     fetch: async (request: Request | string) => {
@@ -59,7 +65,10 @@ export function makeSite(version: string, server: Map<string, string>, caches = 
       fetched.push(address)
       if (server.size === 0) throw new TypeError('no network')
       const body = server.get(address)
-      return body === undefined ? new Response('', { status: 404 }) : new Response(body)
+      if (body === undefined) return new Response('', { status: 404 })
+      return new Response(body, {
+        headers: { 'content-type': body.startsWith('<') ? 'text/html' : 'text/plain' },
+      })
     },
   }
   return { site: site as unknown as WorkerEnvironment, caches, fetched }
