@@ -38,8 +38,9 @@ jobs:
       # Steps are skipped instead of the job, because GitHub would also skip the jobs that need it.
       - if: steps.earlier.outputs.passed != 'true'
         run: npm ci
+      # The size budgets fail ci.yml, which runs for the same push.
       - if: steps.earlier.outputs.passed != 'true'
-        run: npm test
+        run: npm test -- --no-size
       - if: steps.earlier.outputs.passed != 'true'
         run: npm run test:rest
       # Both leave out the tests of the whole page.

@@ -9,7 +9,8 @@ import { serveFiles } from './rehearsal/serve-files.ts'
 // Runs the real deploy.yml and its shell scripts, with an npm that only leaves files.
 const npm = `#!/bin/sh
 case $* in
-  test) exit "\${TEST_EXIT:-0}" ;;
+  test) exit "\${SIZE_EXIT:-\${TEST_EXIT:-0}}" ;;
+  'test -- --no-size') exit "\${TEST_EXIT:-0}" ;;
   'run test:rest') exit "\${REST_EXIT:-0}" ;;
   *--project=page) exit "\${PAGE_EXIT:-0}" ;;
   'run build') mkdir -p dist/charts && echo [] > dist/charts/index.json ;;
@@ -87,6 +88,10 @@ test.each([
       published: false,
       failed: ['test'],
     })
+})
+
+test('a commit that only exceeds a size budget is published', async () => {
+  expect(await deploy('push', { SIZE_EXIT: '1' })).toEqual({ tested: true, published: true, failed: [] })
 })
 
 test('without commit statuses, the daily run tests and publishes', async () => {

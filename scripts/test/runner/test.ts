@@ -17,7 +17,15 @@ import { tallyUnitReport } from './unit-report.ts'
 
 const flag = { type: 'boolean' } as const
 const { values: options } = parseArgs({
-  options: { quick: flag, rest: flag, ci: flag, exhaustive: flag, nightly: flag, 'no-browsers': flag },
+  options: {
+    quick: flag,
+    rest: flag,
+    ci: flag,
+    exhaustive: flag,
+    nightly: flag,
+    'no-browsers': flag,
+    'no-size': flag,
+  },
 })
 // `test:exhaustive -- --ci` is the same as `test:ci`.
 const isExhaustive = !options.ci && (options.exhaustive ?? options.nightly ?? false)
@@ -149,6 +157,13 @@ function ifBrowsersWanted(steps: readonly Step[]): readonly Step[] {
   return []
 }
 
+/** A few bytes over a budget are no reason to keep a working site from being published. */
+function ifSizeWanted(): readonly Step[] {
+  if (!options['no-size']) return [size]
+  notes.push('Not run: the size budgets (--no-size).')
+  return []
+}
+
 function stepsToRun(): readonly Step[] {
   if (options.quick && existsSync('.git')) return ofChange(changedFiles())
   if (options.rest) return [vitest(listTests(sources, 'rest')), ...allStyle]
@@ -157,7 +172,7 @@ function stepsToRun(): readonly Step[] {
     const inBrowsers = ifBrowsersWanted(inAllBrowsers('--grep-invert=@journey'))
     return [tests, ...allStyle, ...site, ...ofRelease, ...inBrowsers]
   }
-  const checks = [...site, size, ...types]
+  const checks = [...site, ...ifSizeWanted(), ...types]
   if (isExhaustive)
     return [vitest([]), ...checks, ...allStyle, ...ofRelease, ...onlyExhaustive, ...inAllBrowsers()]
   return [vitest(listTests(sources, 'main')), ...checks, ...ifBrowsersWanted([playwright('--grep=@journey')])]
