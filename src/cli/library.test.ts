@@ -1,5 +1,5 @@
 import { describe, expect, expectTypeOf, test } from 'vitest'
-import type { InstallerId } from '../core/index.ts'
+import type { InstallerId, Platform } from '../core/index.ts'
 import type * as Api from './api.d.ts'
 import { diagnose, type init, lint, plan, render, whatif } from './library.ts'
 import type { lintOptions } from './lint/options.ts'
@@ -50,7 +50,7 @@ type CommandLineOnly =
 type Undeclared<Table, Options> = Exclude<keyof Table, keyof NonNullable<Options> | CommandLineOnly>
 
 // This test fails in the type check.
-test('api.d.ts declares every option and every tool', () => {
+test('api.d.ts declares every option, tool and platform', () => {
   expectTypeOf<Undeclared<typeof renderOptionsWithExplainFlag, Parameters<typeof render>[1]>>().toBeNever()
   expectTypeOf<Undeclared<typeof initOptions, Parameters<typeof init>[1]>>().toBeNever()
   expectTypeOf<Undeclared<typeof lintOptions, Parameters<typeof lint>[1]>>().toBeNever()
@@ -58,6 +58,7 @@ test('api.d.ts declares every option and every tool', () => {
   expectTypeOf<Undeclared<typeof whatifOptions, Parameters<typeof whatif>[1]>>().toBeNever()
   expectTypeOf<Undeclared<typeof diagnoseOptions, Parameters<typeof diagnose>[1]>>().toBeNever()
   expectTypeOf<Exclude<InstallerId, Api.WithInstaller['installer']>>().toBeNever()
+  expectTypeOf<Exclude<Platform, Api.Installation['platform']>>().toBeNever()
 })
 
 test('a plan follows the installer and single values', async () => {

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/index.ts'
 import { getLanguageId, translate } from '../../i18n/index.ts'
 import { platforms } from '../../wizard/form/conditions.ts'
-import { toPlatformCard } from '../../wizard/steps/start/presets.ts'
+import { toPlatformCard } from '../../core/chart/facts/platform.ts'
 import { hostCheckMessages as messages } from './host-messages.ts'
 import type { StatedClusterFacts } from '../../core/index.ts'
 

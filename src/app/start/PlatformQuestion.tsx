@@ -1,9 +1,6 @@
-import { isMinorAtLeast, resolveDeploymentMode, type Config, type Platform } from '../../core/index.ts'
-import {
-  hostlessPresets,
-  platformByDeploymentMode,
-  toPlatformCard,
-} from '../../wizard/steps/start/presets.ts'
+import { type PlatformCard, platformCards, toPlatformCard } from '../../core/chart/facts/platform.ts'
+import { isMinorAtLeast, resolveDeploymentMode, type Config } from '../../core/index.ts'
+import { hostlessPresets, platformByDeploymentMode } from '../../wizard/steps/start/presets.ts'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from '../../ui/Cards.module.css'
@@ -17,16 +14,7 @@ const bareMetal = 'bare-metal'
 /** The answer of a user who has not chosen a platform. */
 const undecidedPlatform = ''
 
-const platformAnswers = [
-  thisComputer,
-  'eks',
-  'gke',
-  'aks',
-  'openshift',
-  bareMetal,
-  'other',
-  undecidedPlatform,
-] as const
+const platformAnswers = [...platformCards, undecidedPlatform] as const
 
 export function PlatformQuestion({ config }: { readonly config: Config }): React.JSX.Element {
   const platformInConfig = findPlatformAnswer(config)
@@ -59,7 +47,7 @@ export function PlatformQuestion({ config }: { readonly config: Config }): React
   )
 }
 
-function findPlatformAnswer(config: Config): Platform | typeof undecidedPlatform {
+function findPlatformAnswer(config: Config): PlatformCard | typeof undecidedPlatform {
   const deploymentMode = resolveDeploymentMode(config)
   // Docker implies this computer, and Standalone implies bare metal.
   if (deploymentMode) return platformByDeploymentMode[deploymentMode]

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import type { Platform } from '../../core/index.ts'
+import type { PlatformCard } from '../../core/chart/facts/platform.ts'
 
 /** Messages of the first step. The starting points have their own texts. */
 export const messages = {
@@ -20,7 +20,7 @@ export const messages = {
     other: () => ({ title: t`Other`, examples: t`Any Kubernetes` }),
     // The platform is empty while the user has not decided.
     '': () => ({ title: t`Not sure yet`, examples: t`Decide later` }),
-  } satisfies Partial<Record<Platform | '', () => { readonly title: string; readonly examples: string }>>,
+  } satisfies Record<PlatformCard | '', () => { readonly title: string; readonly examples: string }>,
   deploymentQuestion: () => t`How should it run?`,
   /**
    * The keys `kind` and `bare-metal` are platforms with a host cluster. `docker` and `standalone` are the

@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { readPlacementRules, listTopologyKeys } from '../../core/cluster/topology/scheduling/placement.ts'
-import type { Platform } from '../../core/config.ts'
+import { getPlatformFacts } from '../../core/chart/facts/platform.ts'
 import { buildShellCommand, type PrintedCommand, type ShellOption } from '../../core/text/shell/command.ts'
 import { wrapRawShellText } from '../../core/text/shell/compose.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
@@ -22,9 +22,6 @@ import { buildLabelOptions } from '../../core/cluster/needs/nodes.ts'
 
 // The runbook's section "Before you start": the checks of tools, permissions, storage and nodes that come
 // before the installation.
-
-/** Platforms whose default storage class has disks that can move to another node. */
-const platformsWithMovableDisks: readonly (Platform | null)[] = ['aks', 'eks', 'gke']
 
 const clusterRbacResources = [
   { kind: 'ClusterRole', resource: 'clusterroles.rbac.authorization.k8s.io' },
@@ -108,7 +105,8 @@ function buildPreparationBlocks({ view }: RunbookContext): readonly RunbookBlock
  * replaced, the etcd member that used it keeps waiting for the old node. Measured with Kubernetes 1.36.2.
  */
 function buildLocalDiskWarning(context: RunbookContext): readonly RunbookBlock[] {
-  if (platformsWithMovableDisks.includes(context.config.cluster.platform)) return []
+  // The default disks of a cloud can move to another node.
+  if (getPlatformFacts(context.config.cluster.platform).isCloud) return []
   const replicatedWorkloads = listNamedWorkloads(context).filter(({ replicas }) => replicas > 1)
   if (!replicatedWorkloads.some(usesDefaultStorageClass)) return []
   return [

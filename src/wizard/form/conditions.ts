@@ -10,7 +10,9 @@ import {
   type ClusterPurpose,
   type Edit,
   type Platform,
+  platformIds,
 } from '../../core/index.ts'
+import { platformTitles } from '../../core/cluster/host/platform-titles.ts'
 import type { ConfigCondition } from './step.ts'
 
 // Building blocks for the wizard's steps: conditions that decide when a field is shown, helpers for dotted
@@ -74,18 +76,9 @@ export const licences: readonly { readonly id: Licence; readonly title: string }
 ]
 
 /** The host platforms in display order. */
-export const platforms: readonly { readonly id: Platform; readonly title: string }[] = [
-  { id: 'eks', title: 'EKS' },
-  { id: 'gke', title: 'GKE' },
-  { id: 'aks', title: 'AKS' },
-  { id: 'openshift', title: 'OpenShift' },
-  { id: 'bare-metal', title: 'Bare metal' },
-  { id: 'k3s', title: 'k3s' },
-  { id: 'rke2', title: 'RKE2' },
-  { id: 'talos', title: 'Talos' },
-  { id: 'kind', title: 'kind' },
-  { id: 'other', title: 'Other' },
-]
+export const platforms: readonly { readonly id: Platform; readonly title: string }[] = platformIds.map(
+  (id) => ({ id, title: id === 'other' ? 'Other' : platformTitles[id] }),
+)
 
 /** Holds if all conditions hold. */
 export const allOf =

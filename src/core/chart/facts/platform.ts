@@ -16,8 +16,15 @@ export const platformIds = [
 
 export type Platform = (typeof platformIds)[number]
 
+/** The platforms that have a card on Start, in display order. */
+export const platformCards = ['kind', 'eks', 'gke', 'aks', 'openshift', 'bare-metal', 'other'] as const
+
+export type PlatformCard = (typeof platformCards)[number]
+
 /** What a new cluster includes. If a field is missing, the answer depends on the installation. */
 interface PlatformFacts {
+  /** The card that stands for the platform on Start. */
+  readonly card: PlatformCard
   /**
    * A cloud labels every node with its zone and region, hides the control-plane nodes, and keeps each disk in
    * one zone.
@@ -39,14 +46,22 @@ interface PlatformFacts {
  * @checked 2026-12-25
  */
 const factsByPlatform: Readonly<Record<Platform, PlatformFacts>> = {
-  eks: { isCloud: true, defaultStorageClass: null, storageClasses: ['gp2'], fastStorageClass: 'gp3' },
+  eks: {
+    card: 'eks',
+    isCloud: true,
+    defaultStorageClass: null,
+    storageClasses: ['gp2'],
+    fastStorageClass: 'gp3',
+  },
   gke: {
+    card: 'gke',
     isCloud: true,
     defaultStorageClass: 'standard-rwo',
     storageClasses: ['dynamic-rwo', 'premium-rwo', 'standard-rwo', 'standard'],
     fastStorageClass: 'dynamic-rwo',
   },
   aks: {
+    card: 'aks',
     isCloud: true,
     defaultStorageClass: 'default',
     storageClasses: [
@@ -59,28 +74,38 @@ const factsByPlatform: Readonly<Record<Platform, PlatformFacts>> = {
     ],
     fastStorageClass: 'managed-csi-premium',
   },
-  openshift: {},
-  'bare-metal': { hasBuiltInLoadBalancer: false },
+  openshift: { card: 'openshift' },
+  'bare-metal': { card: 'bare-metal', hasBuiltInLoadBalancer: false },
   k3s: {
+    card: 'bare-metal',
     defaultStorageClass: 'local-path',
     storageClasses: ['local-path'],
     hasBuiltInLoadBalancer: true,
     builtInIngressClass: 'traefik',
   },
-  rke2: { defaultStorageClass: null, hasBuiltInLoadBalancer: false },
-  talos: { defaultStorageClass: null, hasBuiltInLoadBalancer: false, builtInIngressClass: null },
+  rke2: { card: 'bare-metal', defaultStorageClass: null, hasBuiltInLoadBalancer: false },
+  talos: {
+    card: 'bare-metal',
+    defaultStorageClass: null,
+    hasBuiltInLoadBalancer: false,
+    builtInIngressClass: null,
+  },
   // This entry also covers Docker Desktop, whose class is `hostpath` unless it runs kind.
   kind: {
+    card: 'kind',
     defaultStorageClass: 'standard',
     storageClasses: ['standard', 'hostpath'],
     fastStorageClass: 'standard',
   },
-  other: {},
+  other: { card: 'other' },
 }
 
 /** Returns what a new cluster of a platform includes. Without a platform, nothing is known. */
 export const getPlatformFacts = (platform: Platform | null): PlatformFacts =>
   factsByPlatform[platform ?? 'other']
+
+export const toPlatformCard = (platform: Platform | null): PlatformCard | null =>
+  platform && factsByPlatform[platform].card
 
 /**
  * The Kubernetes versions from which the platforms changed what a new cluster includes.

@@ -1,5 +1,5 @@
 import { expect, test, describe, onTestFinished, vi } from 'vitest'
-import { defaultConfig, type Config } from '../../config.ts'
+import { defaultConfig, type Config, platformIds } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import { loadChartOfMinor } from '../../chart/load-version.ts'
 import type { DerivedView } from '../../derive-values.ts'
@@ -185,4 +185,8 @@ test('severities can be changed and disabled, also by an old ID', () => {
   expect(reportedRules(view(embedded, '', licence), 'image-pro-no-licence')).toHaveLength(1)
   const file = 'severities: { coredns-embedded-licence: ignore }'
   expect(reportedRules(view(embedded, file, licence), 'image-pro-no-licence')).toEqual([])
+})
+
+test.each(platformIds)("a team's file can name the platform %s", (platform) => {
+  expect(readTeamFile(`cluster: { platform: ${platform} }`)).toMatchObject({ ok: true })
 })

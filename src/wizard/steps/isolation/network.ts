@@ -11,6 +11,7 @@ import {
   mayUseCloudIdentity,
   type Platform,
 } from '../../../core/index.ts'
+import { getPlatformFacts } from '../../../core/chart/facts/platform.ts'
 import { listAllowedNamespaces, withAllowedNamespaces } from './namespace-rules.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { withDnsServerEgressRule } from '../workloads/dns-zones.ts'
@@ -267,8 +268,7 @@ function listMetadataRangesToBlock(
   const isEgressEnabled = getDottedValue(values, `${publicEgress}.enabled`) !== false
   const allowedRange = getDottedValue(values, `${publicEgress}.cidr`) ?? allAddressesRange
   const allowsAllAddresses = isEgressEnabled && allowedRange === allAddressesRange
-  const isCloud = platform === 'eks' || platform === 'gke' || platform === 'aks'
-  if (!allowsAllAddresses || !isCloud) return []
+  if (!allowsAllAddresses || !getPlatformFacts(platform).isCloud) return []
   if (!mayUseCloudIdentity(values)) return [linkLocalRange]
   // Workload Identity on GKE needs the address of the metadata service itself.
   if (platform === 'gke') return []

@@ -15,7 +15,7 @@ import {
 } from '../../../core/index.ts'
 import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { withDetectedPreset } from './detect-preset.ts'
-import { platformHeadingSuffixes } from './write.ts'
+import { formatPlatformSuffix } from './write.ts'
 import { resolveVersion } from '../../../core/chart/releases/resolve-version.ts'
 import { isNote } from '../../actions/saved-answers.ts'
 
@@ -142,7 +142,7 @@ function parseOldDownload(text: string): DownloadFacts | null {
   const version = title.split(' ').at(-1) ?? ''
   // The platform stands right before the comma.
   const platform =
-    platformIds.find((id) => id !== 'other' && title.includes(`${platformHeadingSuffixes[id]},`)) ?? null
+    platformIds.find((id) => id !== 'other' && title.includes(`${formatPlatformSuffix(id)},`)) ?? null
   // The name stays empty if the selectors have none.
   const { name } = inferReleaseNameFromSelectors(parseValuesOrEmpty(text), { name: '', namespace: '' })
   return { version, platform, zones: null, name, namespace: '' }

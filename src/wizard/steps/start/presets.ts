@@ -4,7 +4,7 @@
  * load after the first paint.
  */
 
-import { type DeploymentMode, type Platform, isMinorAtLeast } from '../../../core/index.ts'
+import { type DeploymentMode, isMinorAtLeast } from '../../../core/index.ts'
 
 /** A value that only the user knows. The generated values file has a comment in its place. */
 export interface ValueToFillIn {
@@ -184,7 +184,3 @@ export const allPresetOptions: readonly TitledItem<PresetOptionId>[] = [
  * whose nodes are containers too.
  */
 export const platformByDeploymentMode = { docker: 'kind', standalone: 'bare-metal' } as const
-
-/** On Start, the card "Bare metal" also stands for the distributions that it names. */
-export const toPlatformCard = (platform: Platform | null): Platform | null =>
-  platform === 'k3s' || platform === 'rke2' || platform === 'talos' ? 'bare-metal' : platform

@@ -17,6 +17,7 @@ import {
   type Config,
   type Platform,
   toMinor,
+  wordsByPlatform,
 } from '../../../core/index.ts'
 import { readDistroId } from '../../form/conditions.ts'
 import { withDnsDisruptionBudget } from '../high-availability/budgets.ts'
@@ -69,18 +70,9 @@ const backingStoreComments = [
   fileComments.etcdSecret,
 ]
 
-export const platformHeadingSuffixes: Readonly<Record<Platform, string>> = {
-  eks: ' on Amazon EKS',
-  gke: ' on Google GKE',
-  aks: ' on Azure AKS',
-  openshift: ' on OpenShift',
-  'bare-metal': ' on premises',
-  k3s: ' on k3s',
-  rke2: ' on RKE2',
-  talos: ' on Talos',
-  kind: ' on kind',
-  other: '',
-}
+/** A title does not mention an unknown platform. */
+export const formatPlatformSuffix = (platform: Platform | null): string =>
+  platform === null || platform === 'other' ? '' : ` ${wordsByPlatform[platform]}`
 
 const deploymentModeHeadingSuffixes: Readonly<Record<DeploymentMode, string>> = {
   standalone: ', Standalone',
@@ -209,7 +201,7 @@ function formatHeading(selection: StartingPointSelection, { chartMinor, platform
   if (preset) {
     const titleSuffix = preset.deploymentMode
       ? deploymentModeHeadingSuffixes[preset.deploymentMode]
-      : platformHeadingSuffixes[platform ?? 'other']
+      : formatPlatformSuffix(platform)
     heading += formatComment(`${preset.title}${titleSuffix}, vCluster ${toMinor(chartMinor)}`)
   }
   const optionTitles = listSelectedOptions(selection).map(({ title }) => title)

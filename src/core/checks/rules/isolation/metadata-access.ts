@@ -1,4 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
+import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { doesAccountHaveGkeIdentity, mayUseCloudIdentity } from '../../../cluster/topology/cloud-use.ts'
 import { containsIpRange } from '../../../text/formats/ip.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
@@ -10,10 +11,9 @@ import { editList, fix } from '../../engine/fixes.ts'
 // checks whether the network policy of the chart lets the workloads of tenants reach that service.
 
 const networkPolicyEnabledPath = splitDottedPath('policies.networkPolicy.enabled')
-const cloudPlatforms: readonly string[] = ['eks', 'gke', 'aks']
 
 export function checkMetadataServiceBlocked(context: RuleContext): readonly RawFinding[] {
-  const mayBeCloud = isPlatformUnknown(context) || cloudPlatforms.includes(context.cluster.platform ?? '')
+  const mayBeCloud = isPlatformUnknown(context) || getPlatformFacts(context.cluster.platform).isCloud
   if (!mayBeCloud || !read.isTrue(context.values, networkPolicyEnabledPath)) return []
   if (!publicEgressReaches(context, metadataServiceCidr)) return []
   return [reportReachableService(context)]

@@ -1,6 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { listStorageClassSettings, type StorageClassSetting } from '../../../cluster/topology/volumes.ts'
-import type { Platform, StatedClusterFacts } from '../../../config.ts'
+import { getPlatformFacts } from '../../../chart/facts/platform.ts'
+import type { StatedClusterFacts } from '../../../config.ts'
 import { cloudDiskDrivers, hyperdiskBalanced, isDiskType, guessDiskType } from '../../../chart/facts/disks.ts'
 import { findUnmetKubeVersionForClass } from '../../../chart/facts/platform.ts'
 import {
@@ -250,11 +251,9 @@ function storageClassExample(storageClass: string, cluster: Partial<StatedCluste
   return { ...ruleExample.volumeClaim({ storageClass }), cluster }
 }
 
-const clouds: readonly Platform[] = ['eks', 'gke', 'aks']
-
 function checkCloudOfClass(context: RuleContext, setting: StorageClassSetting): readonly RawFinding[] {
   const { className, path } = setting
-  const hostCloud = clouds.find((cloud) => cloud === context.cluster.platform)
+  const hostCloud = getPlatformFacts(context.cluster.platform).isCloud && context.cluster.platform
   const classCloud = findCloudOfClass(className)
   if (!hostCloud || !classCloud || hostCloud === classCloud) return []
   return [

@@ -1,3 +1,4 @@
+import type { Platform } from '../../../chart/facts/platform.ts'
 import {
   hasLegacyHeader,
   readLegacyHeader,
@@ -36,7 +37,7 @@ export interface FileHeader {
 
 type WordsById = Readonly<Record<string, string>>
 
-const wordsByPlatform: WordsById = {
+export const wordsByPlatform: WordsById = {
   eks: 'on Amazon EKS',
   gke: 'on Google GKE',
   aks: 'on Azure AKS',
@@ -47,7 +48,7 @@ const wordsByPlatform: WordsById = {
   talos: 'on Talos',
   kind: 'on kind',
   other: 'on another platform',
-}
+} satisfies Record<Platform, string>
 
 const wordsByStartingPoint: WordsById = {
   ha: 'Highly available',
