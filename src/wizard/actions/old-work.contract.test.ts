@@ -45,6 +45,7 @@ const saved = [
   '1.8.0',
   '1.9.0',
   '1.10.0',
+  '1.11.0',
 ].flatMap((version) => recorded(`saved-${version}`) as Line[])
 
 const draftOf = (id: string) => readConfig(saved.find((line) => line.id === id)?.draft) as Config
@@ -102,6 +103,8 @@ test.each([
   ['small of 1.9.0', 'Region', 'region', 'eu'],
   ['production of 1.10.0', 'Region', 'region', 'eu'],
   ['small of 1.10.0', 'Region', 'region', 'eu'],
+  ['production of 1.11.0', 'Region', 'region', 'eu'],
+  ['small of 1.11.0', 'Region', 'region', 'eu'],
 ])('%s takes an edit of %s, and has nothing left to fill in', (id, title, key, text) => {
   const edited = filled(draftOf(id), title, text)
   expect(readBackupJobSettings(edited.overrides)).toEqual({
@@ -120,7 +123,7 @@ test.each([
   expect(withoutBudgetManifest(overrides, 'coredns')).toEqual(draftOf(before).overrides)
 })
 
-test.each(['1.8.0', '1.9.0', '1.10.0'])('a draft of %s keeps all its confirmations', (version) => {
+test.each(['1.8.0', '1.9.0', '1.10.0', '1.11.0'])('a draft of %s keeps all its confirmations', (version) => {
   const draft = draftOf(`confirmed of ${version}`)
   expect(viewOf(draft).manualHostChecks.map(({ id }) => id)).toEqual(
     expect.arrayContaining([...draft.confirmedChecks]),
@@ -128,7 +131,7 @@ test.each(['1.8.0', '1.9.0', '1.10.0'])('a draft of %s keeps all its confirmatio
   expect(findingsOf(draft, 'export-secret-access')).toEqual([])
 })
 
-test.each(['1.6.0', '1.9.0', '1.10.0'])(
+test.each(['1.6.0', '1.9.0', '1.10.0', '1.11.0'])(
   'a draft of %s that left etcd for SQLite returns to its values, with the backup job',
   (version) => {
     const { overrides } = clicked(draftOf(`switched-store of ${version}`), 'store: deployed-etcd')
@@ -150,6 +153,19 @@ test('drafts of 1.10.0 keep a decided class, and the class of forgotten facts', 
 
 test.each(['rootless', 'policies', 'openshift'])('the draft %s of 1.10.0 still runs without root', (id) => {
   expect(controlsOf(draftOf(`${id} of 1.10.0`)).find(({ name }) => name === 'non-root')?.chosen).toBe('on')
+})
+
+test.each([
+  { id: 'dead-member', control: 'dead-etcd-member', answer: 'on' },
+  { id: 'pool', control: 'which-nodes', answer: 'pool' },
+  { id: 'running', control: 'pods', answer: '1000' },
+])('the draft $id of 1.11.0 keeps its answer to $control', ({ id, control, answer }) => {
+  expect(controlsOf(draftOf(`${id} of 1.11.0`)).find(({ name }) => name === control)?.chosen).toBe(answer)
+})
+
+test('the node labels and taints in drafts of 1.11.0 tell a usable pool from an empty one', () => {
+  expect(faultsOf(draftOf('pool of 1.11.0'))).toEqual(['storageclass-missing'])
+  expect(faultsOf(draftOf('empty-pool of 1.11.0'))).toContain('node-pool-empty')
 })
 
 test('the quota in a draft of 1.10.0 applies, although the nodes were forbidden', () => {
