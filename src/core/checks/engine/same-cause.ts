@@ -22,18 +22,23 @@ export interface PodsFinding extends Omit<RawFinding, 'message'> {
 export function nameAffectedPods(findings: readonly PodsFinding[]): readonly RawFinding[] {
   const formatCause = ({ describe, fix, alternatives = [] }: PodsFinding): string =>
     JSON.stringify([describe(''), [fix, ...alternatives].map((each) => each && getSharedTitle(each))])
-  const findingsByCause = groupItems(findings, formatCause)
+  const componentsByCause = new Map(
+    [...groupItems(findings, formatCause)].map(([cause, group]) => [cause, formatSharingComponents(group)]),
+  )
   return findings.map((podsFinding) => {
     const { workload, describe, ...finding } = podsFinding
-    const names = (findingsByCause.get(formatCause(podsFinding)) ?? []).map((each) => each.workload.name)
+    const components = componentsByCause.get(formatCause(podsFinding))
     const message = describe(workload.podsDisplayName)
-    // Two fixes for one component may edit the same list, and then cannot be applied together.
-    if (names.length === 1 || new Set(names).size < names.length) return { ...finding, message }
-    const components = formatLocalList(
-      names.map((name) => (name === 'control plane' ? t`the control plane` : name)),
-    )
+    if (!components) return { ...finding, message }
     return { ...finding, message, sharedMessage: describe(t`pods of ${components}`) }
   })
+}
+
+function formatSharingComponents(group: readonly PodsFinding[]): string | null {
+  const names = group.map(({ workload }) => workload.name)
+  // Two fixes for one component may edit the same list, and then cannot be applied together.
+  if (names.length === 1 || new Set(names).size < names.length) return null
+  return formatLocalList(names.map((name) => (name === 'control plane' ? t`the control plane` : name)))
 }
 
 /** The full title of a fix may name its component. */

@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import type { Release } from '../../config.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
+import { groupItems } from '../../text/values/group-by.ts'
 import { read } from '../../text/values/tree.ts'
 import { type ApiServerFile, parseFlagList } from '../topology/api-flags.ts'
 import { valuePaths } from '../topology/paths.ts'
@@ -27,15 +28,19 @@ export const listFlagFileChecks: ListFromValues<HostCheck> = (values, { release 
   const flags = Object.values(read.object(values, valuePaths.k8sDistro)).flatMap((component) =>
     parseFlagList(read.list(component, ['extraArgs'])),
   )
-  const volumes = read.objectList(values, valuePaths.addVolumes)
+  const distinctFlags = new Map(flags.map((flag) => [`${flag.name}=${flag.value}`, flag]))
+  const flagsByValue = groupItems([...distinctFlags.values()], ({ value }) => value)
+  const volumesByName = groupItems(read.objectList(values, valuePaths.addVolumes), (volume) =>
+    read.string(volume, ['name']),
+  )
   return read.objectList(values, valuePaths.addVolumeMounts).flatMap((mount) => {
     const name = read.string(mount, ['name'])
     const fileName = read.string(mount, ['subPath'])
-    const isOfFlag = flags.some(
-      (flag) => flag.value === mount['mountPath'] && `--${name}`.startsWith(flag.name),
-    )
+    const isOfFlag = flagsByValue
+      .get(read.string(mount, ['mountPath']))
+      ?.some((flag) => `--${name}`.startsWith(flag.name))
     if (!isOfFlag || fileName === '') return []
-    const volume = volumes.find((candidate) => candidate['name'] === name)
+    const volume = volumesByName.get(name)?.[0]
     const provides = (source: string, nameField: string): boolean =>
       read.string(volume, [source, nameField]) === name &&
       read.string(volume, [source, 'items', '0', 'key']) === fileName
