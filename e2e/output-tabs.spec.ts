@@ -106,3 +106,19 @@ test('Ctrl+F searches the manifests, and copying all of them gives valid objects
   await page.keyboard.press('ControlOrMeta+a')
   expect(await copy()).toBe(manifests)
 })
+
+test('after a click on plain text, Ctrl+F searches and Page Down scrolls', async ({ wizard, page }) => {
+  await page.setViewportSize({ width: 1280, height: 600 })
+  await wizard.open('persistence')
+  await openManifests(wizard)
+  // The middle of the bar, between the tabs and the buttons.
+  await wizard.output.getByRole('tablist').locator('..').click()
+  await page.keyboard.press('ControlOrMeta+f')
+  await expect(pane(page).getByRole('textbox', { name: 'Find' })).toBeFocused()
+
+  await wizard.output.getByRole('radio', { name: /^Objects/ }).click()
+  const outline = wizard.output.locator('[class*="outline"]')
+  await outline.getByRole('heading').first().click()
+  await page.keyboard.press('PageDown')
+  await expect(outline).not.toHaveJSProperty('scrollTop', 0)
+})

@@ -191,17 +191,26 @@ export function updateModelText(model: monaco.editor.ITextModel, text: string): 
  */
 export function bindFindKey(editor: Editor): void {
   const region = editor.getContainerDomNode().closest('section')
+  if (!region) return
+  // A click on plain text, or on a button in Safari, focuses nothing. If the region took the focus instead,
+  // Page Down would no longer scroll the list that was clicked.
+  let isLastClickInside = region.matches(':hover')
+  const noteClick = ({ target }: Event): void => void (isLastClickInside = region.contains(target as Node))
   // Monaco chooses its own keys in the same way.
   const isMac = navigator.userAgent.includes('Macintosh')
   const openSearch = (event: KeyboardEvent): void => {
     const { key, ctrlKey, metaKey, altKey, shiftKey, target } = event
     const isFindKey =
       key.toLowerCase() === 'f' && metaKey === isMac && ctrlKey !== isMac && !altKey && !shiftKey
-    if (!isFindKey || event.defaultPrevented || (target as Element).closest('dialog')) return
+    const isInside = target === document.body ? isLastClickInside : region.contains(target as Node)
+    if (!isFindKey || !isInside || event.defaultPrevented || (target as Element).closest('dialog')) return
     event.preventDefault()
     editor.focus()
     editor.trigger('keyboard', 'actions.find', null)
   }
-  region?.addEventListener('keydown', openSearch)
-  editor.onDidDispose(() => region?.removeEventListener('keydown', openSearch))
+  const listenerController = new AbortController()
+  const { signal } = listenerController
+  document.addEventListener('pointerdown', noteClick, { capture: true, signal })
+  document.addEventListener('keydown', openSearch, { signal })
+  editor.onDidDispose(() => listenerController.abort())
 }

@@ -69,7 +69,7 @@ const recoveryReminder = (
   </LazyPart>
 )
 
-const mainRegionAttributes = { role: 'main', id: 'main' }
+const mainRegionAttributes = { role: 'main', id: 'main', tabIndex: -1 }
 
 interface ViewProps {
   readonly viewId: string
@@ -238,13 +238,7 @@ interface OutputColumnProps {
 function OutputColumn({ layout, isMainRegion }: OutputColumnProps): React.JSX.Element {
   const regionAttributes = isMainRegion ? mainRegionAttributes : {}
   return (
-    // A click gives it the focus for Ctrl+F, also on plain text, and on a button in Safari.
-    <section
-      className={styles['output']}
-      aria-label={messages.outputRegionLabel()}
-      tabIndex={-1}
-      {...regionAttributes}
-    >
+    <section className={styles['output']} aria-label={messages.outputRegionLabel()} {...regionAttributes}>
       {isMainRegion && <VisuallyHidden as="h1">{messages.outputRegionLabel()}</VisuallyHidden>}
       {layout.mode === 'side' && (
         <Splitter
