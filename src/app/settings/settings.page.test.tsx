@@ -197,6 +197,14 @@ test('edits free-form Kubernetes values as YAML', async () => {
   expect(values()).toContain('affinity:\n        podAntiAffinity: {}')
 })
 
+test('pastes indented lines unchanged below the text of a YAML box', async () => {
+  const { user } = await openAt('global')
+  const [firstLines, pastedLines] = ['agent:\n  image: a\n', '  global:\n    interval: 1m\n']
+  await fill(user, control(), firstLines)
+  await user.paste(pastedLines)
+  expect(control().value).toBe(firstLines + pastedLines)
+})
+
 test('shows which versions have a missing setting and offers no control', async () => {
   await openAt('controlPlane.distro.k3s.enabled')
   await setting().findByText('Chart 0.38 does not have this setting. It exists in versions 0.20 to 0.32.')

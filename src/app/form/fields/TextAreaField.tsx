@@ -49,9 +49,10 @@ export function TextAreaField(props: TextAreaFieldProps): React.JSX.Element {
   function handlePaste(event: React.ClipboardEvent<HTMLTextAreaElement>): void {
     const box = event.currentTarget
     const textBefore = text.slice(0, box.selectionStart)
-    // Further in, the text is a part of the value, or even of a string.
-    if (!preparePaste || (textBefore.trim() !== '' && !textBefore.endsWith('\n'))) return
     const pastedText = event.clipboardData.getData('text')
+    // Within a line or indented below one, the text is a part of the value, or even of a string.
+    const continuesText = textBefore.trim() !== '' && (!textBefore.endsWith('\n') || isIndented(pastedText))
+    if (!preparePaste || continuesText) return
     const insertedText = preparePaste(pastedText)
     const newText = textBefore + insertedText + text.slice(box.selectionEnd)
     // Invalid text makes no undo step, and the browser can undo only what it has inserted itself.
@@ -94,6 +95,8 @@ export function TextAreaField(props: TextAreaFieldProps): React.JSX.Element {
     </SettingFrame>
   )
 }
+
+const isIndented = (text: string): boolean => /^[\r\n]*[^\S\r\n]/.test(text)
 
 /** Without a text format, the codec does not trim the text. */
 const noTextFormat = undefined
