@@ -88,6 +88,12 @@ test.each([
   )
 })
 
+test('a YAML box keeps a key that only has the name of a section above it', () => {
+  const prepare = (text: string) => preparePastedYaml(text, ['plugins', 'hooks', 'config'], () => false)
+  expect(prepare('hooks:\n  pods: true')).toBe('hooks:\n  pods: true')
+  expect(prepare('hooks:\n  config:\n    hooks:\n      pods: true')).toBe('hooks:\n  pods: true')
+})
+
 test('leaves the value of a pair as text', () => {
   expect(paste(annotations, '{"a": 1}', { columnIndex: 1 })).toBeNull()
   expect(paste(env, '["a"]', { columnIndex: 1 })).toBeNull()

@@ -46,13 +46,16 @@ function indentFlatItems(lines: readonly string[]): readonly (readonly string[])
 /** People copy a value together with its key, or with its whole path. */
 function removeParentKeys(text: string, path: Path): string {
   const [root] = parseYamlRoots(text)
-  let node = root
-  while (node?.kind === 'map' && node.children.length === 1) {
-    const [{ key, value }] = node.children as readonly [YamlChild]
+  let parent = root
+  let node: YamlNode | undefined
+  while (parent?.kind === 'map' && parent.children.length === 1) {
+    const [{ key, value }] = parent.children as readonly [YamlChild]
     if (!path.includes(key) || !isCollection(value)) break
-    node = value
+    parent = value
+    // Only the setting's own key ends a path. A plugin's `config` may well have a key named like the plugin.
+    if (key === path.at(-1)) node = value
   }
-  if (!node || node === root) return text
+  if (!node) return text
   const start = node.startAfterAnchorAndTag
   const column = start - text.lastIndexOf('\n', start - 1) - 1
   if (node.isFlow) return text.slice(start, node.end)
