@@ -70,7 +70,9 @@ export async function openLink(fragment: string): Promise<void> {
   const userConfig = findUserConfig()
   const userDraftOfSameRelease = findUserDraftOfSameRelease(config, userConfig)
   // After two links in a row, the work is still the one that the first has replaced.
-  const wayBack = userConfig ? buildWayBack(userConfig) : findUneditedLink(getWizardState().config)?.wayBack
+  const wayBack = userConfig
+    ? buildWayBack(userConfig, config)
+    : findUneditedLink(getWizardState().config)?.wayBack
   saveDraftAndStartNew()
   setReceivedLink({
     fragment,
@@ -88,7 +90,12 @@ export async function openLink(fragment: string): Promise<void> {
   showLinkedView(fragment, link.place, senderNote)
 }
 
-function buildWayBack(userConfig: Config): Notice {
+/** Returns null if the link has the same work, as when its sender tries it out. */
+function buildWayBack(userConfig: Config, linkConfig: Config): Notice | null {
+  // A link does not say how its values came about, and its text has the header of a downloaded file.
+  const { start, aside, text } = userConfig
+  if (isSameConfig({ ...linkConfig, start, aside, text }, userConfig)) return null
+
   function returnToWork(): void {
     // Edits to the link stay in a draft of their own.
     saveDraftAndStartNew()

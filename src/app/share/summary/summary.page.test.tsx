@@ -141,6 +141,15 @@ test('"Back to my work" is offered only for edited work, and not beside "Keep mi
   expect(queryButton()).not.toBeNull()
 })
 
+test('a link to the work on screen does not claim to have replaced it', async () => {
+  const page = await visitPage('high-availability')
+  act(() => dispatchEdit({ edits: [set(replicas, 2)], release: { name: 'shop' } }))
+  paste(linkOf({ ...page.config(), text: page.values() }))
+  await hasHeading(title)
+  await page.step(/^High availability/)
+  expect(screen.queryByRole('button', { name: 'Back to my work' })).toBeNull()
+})
+
 test("the reader's first edit makes a copy, and their own work stays in the drafts", async () => {
   const page = await visitPage('high-availability')
   act(() => dispatchEdit({ edits: [set(replicas, 2)] }))
