@@ -160,3 +160,21 @@ test("the browser's undo takes back only the present typing", async ({ wizard, p
   await page.keyboard.press('ControlOrMeta+z')
   await expect(box).toHaveValue('')
 })
+
+test('Ctrl+Z takes back invalid text that was left, and not the change before it', async ({
+  wizard,
+  page,
+}) => {
+  await wizard.open('start')
+  await wizard.whole()
+  await page.getByRole('radio', { name: /EKS/ }).first().click()
+  await wizard.step('Persistence')
+  const size = wizard.input(`${etcdClaim}.size`)
+  await size.press('End')
+  await page.keyboard.type('x')
+  await page.keyboard.press('Tab')
+  await expect(size).toHaveAttribute('aria-invalid', 'true')
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(size).toHaveValue('10Gi')
+  expect(await readFile(wizard)).toContain('EKS')
+})

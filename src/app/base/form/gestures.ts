@@ -1,7 +1,9 @@
+import type { Config } from '../../../core/index.ts'
 import { runKeepingFocus } from '../components/keep-focus.ts'
 import { isEditable, readUndoShortcut } from '../components/shortcut-keys.ts'
 import { redo, undo } from '../state/dispatch.ts'
 import { useInvalidInputStore } from '../state/invalid-inputs.ts'
+import { getWizardState } from '../state/store.ts'
 
 // Tells the user's gestures apart, because each is one undo step: a click, a paste, or uninterrupted typing
 // in one control. It also decides whether Ctrl+Z in a field belongs to the page or to the browser. The
@@ -18,12 +20,16 @@ const textsBeforeTyping = new WeakMap<TextBox, string>()
 /** Where the focus was when the user last asked for an edit, such as an undo. */
 let focusBeforeEdit: Element | null = null
 
+/** The box that was edited last, with the config at the time when it was left. */
+let lastEdit: { readonly box: TextBox; configOnLeaving?: Config } | null = null
+
 export const getGestureNumber = (): number => gestureNumber
 
 // Leaving a control starts no gesture, because what it writes on leaving belongs to the typing.
 const listenersByEventType = {
   click: startGesture,
   focusin: startGesture,
+  focusout: noteLeaving,
   paste: startGesture,
   keydown: handleKey,
   beforeinput: noteTextBeforeEdit,
@@ -55,10 +61,29 @@ function noteTextBeforeEdit(): void {
   if (isFieldBox(box) && box !== typedBox && !hasInvalidText(box)) textsBeforeTyping.set(box, box.value)
 }
 
+function noteLeaving({ target }: Event): void {
+  if (lastEdit?.box === target) lastEdit.configOnLeaving ??= getWizardState().config
+}
+
+/**
+ * Invalid text makes no undo step, so the page would take back an earlier change, perhaps on another step.
+ * Returns true if the key now goes to that text instead.
+ */
+function returnToInvalidText(event: KeyboardEvent): boolean {
+  if (readUndoShortcut(event) !== 'undo' || lastEdit?.configOnLeaving !== getWizardState().config)
+    return false
+  const { box } = lastEdit
+  if (!hasInvalidText(box) || !box.closest('#main')?.contains(event.target as Node)) return false
+  event.stopPropagation()
+  box.focus()
+  return true
+}
+
 /** In a single line, these keys do not type: they change a number, choose an option or add a row. */
 const actionKeys = new Set(['ArrowUp', 'ArrowDown', 'Enter'])
 
 function handleKey(event: KeyboardEvent): void {
+  if (returnToInvalidText(event)) return
   const { target: box, key, repeat, isComposing } = event
   if (!isFieldBox(box) || isComposing) return
   // Enter in a YAML box inserts its text by script, without `beforeinput`.
@@ -79,10 +104,13 @@ const clipboardOrDragPattern = /Paste|Cut|Drop|Drag/
 
 function handleInput(event: Event): void {
   const { target, inputType = '' } = event as Event & Partial<InputEvent>
+  if (isFieldBox(target) && inputType.startsWith('history') && target !== focusBeforeEdit) {
+    revertStrayUndo(event, target)
+    return
+  }
+  lastEdit = isFieldBox(target) ? { box: target } : null
   if (!isFieldBox(target) || clipboardOrDragPattern.test(inputType)) {
     startGesture()
-  } else if (inputType.startsWith('history') && target !== focusBeforeEdit) {
-    revertStrayUndo(event, target)
   } else if (target !== typedBox) {
     startGesture()
     typedBox = target
