@@ -178,3 +178,15 @@ test('Ctrl+Z takes back invalid text that was left, and not the change before it
   await expect(size).toHaveValue('10Gi')
   expect(await readFile(wizard)).toContain('EKS')
 })
+
+test('Ctrl+Z takes back a row from its value to its key', async ({ wizard, page }) => {
+  await wizard.open('pods-and-image')
+  await wizard.whole()
+  await page.getByRole('button', { name: 'Add label' }).first().click()
+  const key = page.getByRole('textbox', { name: 'label 1: key' })
+  await key.press('a')
+  await page.getByRole('textbox', { name: 'label 1: value' }).press('b')
+  await page.keyboard.press('ControlOrMeta+z')
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(key).toHaveValue('')
+})

@@ -104,7 +104,7 @@ const clipboardOrDragPattern = /Paste|Cut|Drop|Drag/
 
 function handleInput(event: Event): void {
   const { target, inputType = '' } = event as Event & Partial<InputEvent>
-  if (isFieldBox(target) && inputType.startsWith('history') && target !== focusBeforeEdit) {
+  if (isFieldBox(target) && inputType.startsWith('history') && !mayUndoReach(target)) {
     revertStrayUndo(event, target)
     return
   }
@@ -115,6 +115,16 @@ function handleInput(event: Event): void {
     startGesture()
     typedBox = target
   }
+}
+
+/** A row with only its key is invalid, so the undo must get from its empty value to that key. */
+function mayUndoReach(box: TextBox): boolean {
+  if (box === focusBeforeEdit) return true
+  return (
+    hasInvalidText(box) &&
+    isFieldBox(focusBeforeEdit) &&
+    readFieldName(focusBeforeEdit) === readFieldName(box)
+  )
 }
 
 /**
