@@ -158,6 +158,17 @@ test('two volumes with the same problem say it once, and keep both fixes', () =>
   ).toEqual([['Keep 10Gi', 'Keep 8Gi']])
 })
 
+test('the fix that keeps a connection string does not show its password', () => {
+  const path = 'controlPlane.backingStore.database.external.dataSource'
+  const running = run(
+    typed(clicked(newCluster, 'store: external-database'), path, 'postgres://u:hunter2@db/d').overrides,
+  )
+  const { effects } = show(typed(running, path, 'postgres://u:hunter2@other/d'))
+  expect(effects.flatMap(({ keepOldValueFixes }) => keepOldValueFixes.map(({ title }) => title))).toEqual([
+    'Keep the current setting',
+  ])
+})
+
 test.each([small, ha])('the marks before a click agree with the effects after it', (running) => {
   const before = analyse(running)
   const [stores, versions] = ['store', 'kubernetes-minor'].map((id) =>
