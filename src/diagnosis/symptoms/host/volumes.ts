@@ -53,9 +53,26 @@ const missingMountProgramPattern = new RegExp(
   String.raw`helper program|wrong fs type|(?:mount\.nfs|iscsiadm).{0,${maxGapLength}}not found|driver name \S+ not found`,
 )
 
-/** The scheduler names these rules only for nodes that have passed its check of the volume. */
-const antiAffinityPattern = /didn't (?:match pod|satisfy existing pods) anti-affinity rules/
-const topologySpreadPattern = /didn't match pod topology spread constraints/
+const volumeConflictPatterns = [
+  /volume node affinity conflict/,
+  /didn't match PersistentVolume's node affinity/,
+  /had no available volume zone/,
+]
+
+/**
+ * Matches a reason of the scheduler only in the event that also names the volume. After the loss of a node or
+ * zone, the same rules keep a control-plane pod Pending, which says nothing about a member of etcd.
+ */
+function matchBesideVolumeConflict({ source: reason }: RegExp): RegExp {
+  const conflict = `(?:${combineAlternatives(volumeConflictPatterns).source})`
+  return new RegExp(`${reason}.{0,1000}${conflict}|${conflict}.{0,1000}${reason}`)
+}
+
+/** The scheduler names these two rules only for nodes that have passed its check of the volume. */
+const antiAffinityPattern = matchBesideVolumeConflict(
+  /didn't (?:match pod|satisfy existing pods) anti-affinity rules/,
+)
+const topologySpreadPattern = matchBesideVolumeConflict(/didn't match pod topology spread constraints/)
 
 /** A cause for a hard scheduling rule that keeps a pod of vCluster from its intact volume. */
 const defineBlockingRuleCause = (
@@ -212,11 +229,7 @@ export const volumeSymptoms: readonly Symptom[] = [
     id: 'volume-in-other-zone',
     rankedAs: 'pod-without-node-or-volume',
     alsoOccursWithoutVcluster: true,
-    patterns: [
-      /volume node affinity conflict/,
-      /didn't match PersistentVolume's node affinity/,
-      /had no available volume zone/,
-    ],
+    patterns: volumeConflictPatterns,
     meaning: 'The volume of this pod is bound to a node or zone where the pod cannot run.',
     causes: [
       {
@@ -258,7 +271,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       defineBlockingRuleCause(
         {
           title: 'The node selector or node affinity may exclude the node of the volume',
-          supportingPatterns: [/didn't match Pod's node affinity\/selector/],
+          supportingPatterns: [matchBesideVolumeConflict(/didn't match Pod's node affinity\/selector/)],
           // The node of the volume is then more likely to be out of service.
           excludingPatterns: [/were unschedulable|untolerated taint \{node\.kubernetes\.io/],
           outputIfConfirmed:
