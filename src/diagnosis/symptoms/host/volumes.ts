@@ -81,7 +81,7 @@ const defineBlockingRuleCause = (
     'title' | 'supportingPatterns' | 'supportingPatternStrength' | 'excludingPatterns' | 'outputIfConfirmed'
   >,
   relaxation: RepairStep,
-  ...laterSteps: readonly RepairStep[]
+  ...earlierSteps: readonly RepairStep[]
 ): Cause => ({
   ...cause,
   appliesToComponents: ['control-plane', 'etcd'],
@@ -89,12 +89,12 @@ const defineBlockingRuleCause = (
   checkCommand: listVolumePlacesCommand,
   warningText: 'While the volume is intact, do not delete its claim, and do not replace the member.',
   steps: [
+    ...earlierSteps,
     {
       text: 'Back up first, if the store still runs. The next step restarts the pods, and etcd may briefly lose its quorum.',
       runbook: 'back-up',
     },
     { ...relaxation, editsValuesFile: true, commands: ['apply'] },
-    ...laterSteps,
   ],
 })
 
@@ -280,8 +280,9 @@ export const volumeSymptoms: readonly Symptom[] = [
         {
           text: 'Go back to the node selector, node affinity and tolerations with which this component ran.',
         },
+        // With a node pool, the event is the same after the loss of a node, which a restart would make worse.
         {
-          text: 'If the node or zone of the volume is gone instead, add a node there. Replace an etcd member only if its volume is lost.',
+          text: 'If the node or zone of the volume is gone, add a node there, and skip the other steps. Replace an etcd member only if its volume is lost.',
           runbook: 'failures',
         },
       ),
