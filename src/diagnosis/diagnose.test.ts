@@ -353,3 +353,13 @@ describe('the chart version of a repair', () => {
     ])
   })
 })
+
+test('the causes of a volume in another zone keep the IDs that scripts match', () => {
+  const text =
+    "Warning  FailedScheduling  pod/shop-etcd-1  0/3 nodes are available: 1 node(s) were unschedulable, 2 node(s) didn't match PersistentVolume's node affinity."
+  const { answers } = answerTo(text, { release: { name: 'shop', namespace: 'shop' } })
+  expect(Object.fromEntries(answers.map(({ id, title }) => [id, title]))).toMatchObject({
+    'volume-in-other-zone/1': expect.stringContaining('etcd member is out of reach'),
+    'volume-in-other-zone/2': expect.stringContaining('cordoned'),
+  })
+})

@@ -248,6 +248,36 @@ export const volumeSymptoms: readonly Symptom[] = [
           },
         ],
       },
+      {
+        title: 'The volume of an etcd member is out of reach',
+        supportingPatterns: [etcdMemberMentionPattern],
+        excludingPatterns: [antiAffinityPattern, topologySpreadPattern],
+        // The steps below take their commands from the runbook. Commands that change something stay hidden
+        // until the user pastes output that shows a healthy member.
+        proofPatternForRepairCommands: healthyEtcdMemberPattern.source,
+        lintRuleId: 'spread-zonal-volumes',
+        checkCommand: 'etcdctl endpoint health --cluster',
+        outputIfConfirmed: 'A majority of the members is healthy.',
+        warningText: 'Never do this with the only member or with SQLite: the data would be lost.',
+        steps: [
+          { text: 'Add a node in the zone of the volume: the member then continues with its data.' },
+          { text: 'Otherwise, back up the data of the healthy members.', runbook: 'back-up' },
+          {
+            text: 'Only if the volume is lost: replace the member with an empty one.',
+            // The step shows the runbook's commands for replacing one etcd member.
+            etcdMemberProcedure: 'replace-one',
+          },
+        ],
+      },
+      {
+        title: 'A node that could take the pod may be cordoned for maintenance',
+        supportingPatterns: [/node\(s\) were unschedulable/],
+        checkCommand: 'kubectl get nodes',
+        outputIfConfirmed: 'STATUS contains SchedulingDisabled.',
+        warningText: 'Never remove the volume claim to get the pod running: it holds the data.',
+        steps: [{ text: 'Ask who closed the node. When its maintenance is over, uncordon it.' }],
+      },
+      // The position of a cause is part of its ID, so new ones come last.
       defineBlockingRuleCause(
         {
           title: 'Required anti-affinity keeps the pod from the node of its volume',
@@ -286,35 +316,6 @@ export const volumeSymptoms: readonly Symptom[] = [
           runbook: 'failures',
         },
       ),
-      {
-        title: 'The volume of an etcd member is out of reach',
-        supportingPatterns: [etcdMemberMentionPattern],
-        excludingPatterns: [antiAffinityPattern, topologySpreadPattern],
-        // The steps below take their commands from the runbook. Commands that change something stay hidden
-        // until the user pastes output that shows a healthy member.
-        proofPatternForRepairCommands: healthyEtcdMemberPattern.source,
-        lintRuleId: 'spread-zonal-volumes',
-        checkCommand: 'etcdctl endpoint health --cluster',
-        outputIfConfirmed: 'A majority of the members is healthy.',
-        warningText: 'Never do this with the only member or with SQLite: the data would be lost.',
-        steps: [
-          { text: 'Add a node in the zone of the volume: the member then continues with its data.' },
-          { text: 'Otherwise, back up the data of the healthy members.', runbook: 'back-up' },
-          {
-            text: 'Only if the volume is lost: replace the member with an empty one.',
-            // The step shows the runbook's commands for replacing one etcd member.
-            etcdMemberProcedure: 'replace-one',
-          },
-        ],
-      },
-      {
-        title: 'A node that could take the pod may be cordoned for maintenance',
-        supportingPatterns: [/node\(s\) were unschedulable/],
-        checkCommand: 'kubectl get nodes',
-        outputIfConfirmed: 'STATUS contains SchedulingDisabled.',
-        warningText: 'Never remove the volume claim to get the pod running: it holds the data.',
-        steps: [{ text: 'Ask who closed the node. When its maintenance is over, uncordon it.' }],
-      },
     ],
   },
   // Source: the scheduler plugin `nodevolumelimits`.
