@@ -2,12 +2,14 @@ import { isPostgresUrl, withoutPostgresPassword } from '../core/cluster/topology
 import { controlPlaneEnvPath } from '../core/cluster/topology/env-variables.ts'
 import { valuePaths } from '../core/cluster/topology/paths.ts'
 import { readPostgresSecret } from '../core/cluster/topology/postgres-login.ts'
+import { describePlaceholders } from '../core/text/shell/placeholder-note.ts'
 import { getAtPath, read, splitDottedPath } from '../core/text/values/tree.ts'
 import { t } from '../i18n/index.ts'
 import type { ValuesFileFacts } from './causes/file-facts.ts'
 import type { ObservedProblem } from './causes/problems.ts'
 import { keepIfValidWord } from './commands/command-words.ts'
 import type { SelectedCauses } from './select-causes.ts'
+import { restartControlPlaneCommand } from './symptoms/commands.ts'
 import { defaultLimitCause } from './symptoms/host/invalid-objects.ts'
 
 // Adapts the selected causes to facts of the values file that the conditions of a table cannot express.
@@ -31,14 +33,18 @@ function namePasswordSecret(causes: SelectedCauses, { values }: ValuesFileFacts)
   const secret = readPostgresSecret(getAtPath(values ?? {}, controlPlaneEnvPath))
   if (!secret || !isPostgresUrl(url) || withoutPostgresPassword(url) !== url) return causes
   const name = keepIfValidWord('name', secret.name) ?? 'SECRET'
+  const key = /^[\w.-]+$/.test(secret.key) ? secret.key : 'KEY'
   const steps = [
     {
       text: t`PGPASSWORD comes from the Secret ${name}. Compare its length with that of the password: without single quotes, a shell cuts a password at $, & or a space.`,
       commands: [`kubectl describe secret/${name} --namespace=$NS`],
     },
     {
-      text: t`Correct the password in the Secret, without percent-encoding, and restart the control plane. Do not add it to dataSource.`,
+      text: `${t`Correct the password in the Secret, without percent-encoding. Do not add it to dataSource.`} ${describePlaceholders(['PASSWORD'])} ${t`Put a backslash before each double quote and backslash.`}`,
+      // A patch keeps the other keys of the Secret, and there is no moment without it.
+      commands: [`kubectl patch secret/${name} --patch={"stringData":{"${key}":"PASSWORD"}} --namespace=$NS`],
     },
+    { text: t`Restart the control plane.`, commands: [restartControlPlaneCommand] },
   ]
   return { ...causes, mainCause: { ...causes.mainCause, cause: { ...causes.mainCause.cause, steps } } }
 }
