@@ -6,26 +6,40 @@ import { describePlaceholders } from '../core/text/shell/placeholder-note.ts'
 import { getAtPath, read, splitDottedPath } from '../core/text/values/tree.ts'
 import { t } from '../i18n/index.ts'
 import type { ValuesFileFacts } from './causes/file-facts.ts'
-import type { ObservedProblem } from './causes/problems.ts'
+import type { ProblemDetails } from './causes/problem-details.ts'
 import { keepIfValidWord } from './commands/command-words.ts'
 import type { SelectedCauses } from './select-causes.ts'
 import { restartControlPlaneCommand } from './symptoms/commands.ts'
 import { defaultLimitCause } from './symptoms/host/invalid-objects.ts'
+import type { Cause } from './symptoms/symptom.ts'
 
 // Adapts the selected causes to facts of the values file that the conditions of a table cannot express.
 
 export function adaptCausesToValues(
   causes: SelectedCauses,
-  problem: ObservedProblem,
+  { problem, searchText }: ProblemDetails,
   fileFacts: ValuesFileFacts,
 ): SelectedCauses {
   if (problem.symptom.id === 'database-login') return namePasswordSecret(causes, fileFacts)
   const indexInTable = problem.symptom.causes?.indexOf(defaultLimitCause) ?? -1
-  if (indexInTable < 0 || !isLimitUnset(fileFacts)) return causes
+  if (indexInTable < 0) return causes
+  const isRestoreUnfinished = searchText.includes('restore has not finished')
+  if (!isRestoreUnfinished && !isLimitUnset(fileFacts)) return causes
+  const cause = isRestoreUnfinished ? buildLimitCauseWithoutUpgrade() : defaultLimitCause
   const hasSupportingEvidence = problem.subject.role !== 'unknown'
-  const mainCause = { cause: defaultLimitCause, indexInTable, hasSupportingEvidence, isGuess: false }
+  const mainCause = { cause, indexInTable, hasSupportingEvidence, isGuess: false }
   return { mainCause, otherCauses: [], guessedCause: null, isCauseUnknown: false }
 }
+
+/** Applying the values would start the control plane on incomplete data. */
+const buildLimitCauseWithoutUpgrade = (): Cause => ({
+  ...defaultLimitCause,
+  warningText: t`If a restore has stopped the control plane, do not start it: its data may be incomplete.`,
+  steps: [
+    { text: t`Have the default raised in the LimitRange itself. Do not upgrade the release.` },
+    { text: t`Run the restore again, from a current runbook.` },
+  ],
+})
 
 /** A password in the URL overrides the one from the Secret, so the user must not put one there. */
 function namePasswordSecret(causes: SelectedCauses, { values }: ValuesFileFacts): SelectedCauses {

@@ -57,7 +57,7 @@ export function explainProblem(
   // 2. Select the possible causes, and build an answer for each.
   const fileFacts = collectValuesFileFacts(investigation)
   const causes = avoidCreatingOwnObjects(
-    adaptCausesToValues(selectCauses(investigation, fileFacts), problemDetails.problem, fileFacts),
+    adaptCausesToValues(selectCauses(investigation, fileFacts), problemDetails, fileFacts),
     investigation,
     fileFacts.errorLine,
   )
