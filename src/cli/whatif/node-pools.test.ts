@@ -86,3 +86,28 @@ test.each([
 ])('a toleration of the value $value exits with $code', async ({ value, output, code }) =>
   expect((await run('lint', output, { tolerations: [{ key: 'dedicated', value }] })).code).toBe(code),
 )
+
+const acceptance = '# vcluster-wizard: accept no-node-fits: the pool scales from zero'
+const emptyPoolSelector = 'nodeSelector: { kubernetes.azure.com/agentpool: zero }'
+const emptyPoolAffinity = `affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [
+        { matchExpressions: [{ key: kubernetes.azure.com/agentpool, operator: In, values: [zero] }] }] } } }`
+
+test.each([
+  { scheduling: `\n      ${emptyPoolSelector} ${acceptance}`, team: '', found: [] },
+  { scheduling: ` ${acceptance}\n      ${emptyPoolAffinity}`, team: '', found: [] },
+  { team: 'accept: [{ rule: no-node-fits, reason: Autoscaler }]', found: [] },
+  { team: 'severities: { no-node-fits: ignore }', found: [] },
+  { team: 'severities: { no-node-fits: error }', found: ['error node-pool-empty'] },
+  { team: 'severities: { no-node-fits: ignore, node-pool-empty: error }', found: ['error node-pool-empty'] },
+])(
+  'a decision about no-node-fits still covers an empty pool: %#',
+  async ({ scheduling = `\n      ${emptyPoolSelector}`, team, found }) => {
+    const { out } = await tryRun(['lint', 'values.yaml', '--cluster', 'host.txt', '--config', 'team.yaml'], {
+      'values.yaml': `controlPlane:\n  statefulSet:\n    scheduling:${scheduling}\n`,
+      'host.txt': host,
+      'team.yaml': `title: Team\n${team}`,
+    })
+    expect(out).toMatch(/\d errors?, /)
+    expect(out.match(/(?<=:\d+ )(?:error|warning) \S+/g) ?? []).toEqual(found)
+  },
+)

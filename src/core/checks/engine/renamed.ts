@@ -27,6 +27,9 @@ const successorsByOldId: Readonly<Record<string, Successor>> = {
   'store-migrate-flag-missing': { id: 'store-change-empty', scope: [] },
 }
 
+/** These rules took over a part of another one, which still exists. Decisions about that one cover both. */
+const formerIdsBySplitRule: ReadonlyMap<string, string> = new Map([['node-pool-empty', 'no-node-fits']])
+
 const findSuccessor = (id: string): Successor | undefined =>
   Object.hasOwn(successorsByOldId, id) ? successorsByOldId[id] : undefined
 
@@ -41,7 +44,7 @@ export function doesRuleIdCoverFinding(
   id: string,
   { rule, paths }: Pick<Finding, 'rule' | 'paths'>,
 ): boolean {
-  if (rule === id) return true
+  if (rule === id || formerIdsBySplitRule.get(rule) === id) return true
   const successor = findSuccessor(id)
   if (successor?.id !== rule) return false
   // The first path is the setting that the finding is mainly about.

@@ -107,7 +107,9 @@ function applySeveritiesAndEnforcement(
   const severityEntries = Object.entries(teamOptions.severities)
   const keptFindings: Finding[] = []
   for (const finding of findings) {
-    const matchingEntry = severityEntries.find(([ruleId]) => doesRuleIdCoverFinding(ruleId, finding))
+    const matchingEntry =
+      severityEntries.find(([ruleId]) => ruleId === finding.rule) ??
+      severityEntries.find(([ruleId]) => doesRuleIdCoverFinding(ruleId, finding))
     const [, teamSeverity] = matchingEntry ?? []
     if (teamSeverity === 'ignore') continue
     const markedFinding = markIfEnforced(finding, teamOptions)

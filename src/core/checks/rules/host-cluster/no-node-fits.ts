@@ -26,7 +26,7 @@ import {
 } from '../../../cluster/topology/scheduling/scheduling.ts'
 import { tenantNodeSelectorPath } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { getAtPath, read } from '../../../text/values/tree.ts'
+import { getAtPath, isSameJson, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
@@ -125,7 +125,7 @@ function checkPoolHasNodes(context: RuleContext, workload: WorkloadWithPaths): P
   if (namesake) hint = t`The existing pool of that name has another label: ${namesake.labelKey}.`
   return {
     workload,
-    paths: [poolPath],
+    paths: listPoolPaths(context, workload),
     fieldPath: [...poolPath, namesake ? 'LABEL' : 'POOL'],
     describe: (pods) =>
       `${t`No node belongs to the pool ${name}, so the ${pods} stay Pending unless an autoscaler adds nodes.`} ${hint}`.trim(),
@@ -135,6 +135,18 @@ function checkPoolHasNodes(context: RuleContext, workload: WorkloadWithPaths): P
 /** CoreDNS is also confined by the node selector of the tenants' pods. */
 function findPoolPath({ values }: RuleContext, { schedulingPath }: WorkloadWithPaths): Path {
   return findConfiningSettingPath(values, schedulingPath, isPoolRequirement) ?? tenantNodeSelectorPath
+}
+
+/** A comment that accepts `no-node-fits` may stand at the general setting instead of at the pool. */
+function listPoolPaths(context: RuleContext, workload: WorkloadWithPaths): readonly Path[] {
+  const poolPath = findPoolPath(context, workload)
+  const generalPath = findGeneralPath(context, workload)
+  return isSameJson(poolPath, generalPath) ? [poolPath] : [poolPath, generalPath]
+}
+
+function findGeneralPath({ overrides }: RuleContext, { schedulingPath }: WorkloadWithPaths): Path {
+  const selectorPath = [...schedulingPath, 'nodeSelector']
+  return getAtPath(overrides, selectorPath) === undefined ? schedulingPath : selectorPath
 }
 
 function checkSomeNodeFits(context: RuleContext, workload: WorkloadWithPaths): PodsFinding | null {
@@ -169,7 +181,7 @@ function reportTaintedPool(
   return {
     workload,
     title: t`The node pool is tainted`,
-    paths: [poolPath],
+    paths: listPoolPaths(context, workload),
     fieldPath: toleratedTaint ? [...workload.schedulingPath, 'tolerations', 'TAINT'] : [...poolPath, 'POOL'],
     describe: (pods) =>
       pool.nodes.length === 1
@@ -189,10 +201,9 @@ function reportUnfitNodes(
   const fit = computeHostNodeFit(context, workload)
   if (!fit || fit.fitting.length > 0) return null
   const selectorPath = [...workload.schedulingPath, 'nodeSelector']
-  const hasUserSelector = getAtPath(context.overrides, selectorPath) !== undefined
   const requestPath = findRequestPath(workload, fit)
   const removeFix = buildRemoveSelectorFix(context, workload)
-  const causePath = requestPath ?? (hasUserSelector ? selectorPath : workload.schedulingPath)
+  const causePath = requestPath ?? findGeneralPath(context, workload)
   const reasons = describeUnfitNodes(fit, pool)
   return {
     workload,
