@@ -111,3 +111,13 @@ test.each([
     expect(out.match(/(?<=:\d+ )(?:error|warning) \S+/g) ?? []).toEqual(found)
   },
 )
+
+test('a pool without a name is an error, because no autoscaler fills it', async () => {
+  const nodeSelector = { 'kubernetes.azure.com/agentpool': '' }
+  expect(await run('lint', host, { nodeSelector })).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('error no-node-fits'),
+  })
+  const { out } = await run('whatif', host, { nodeSelector })
+  expect(out).toMatch(/^(?:It|The API) will not start/)
+})

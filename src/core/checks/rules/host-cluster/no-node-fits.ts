@@ -74,6 +74,7 @@ export const noNodeFitsRules: readonly Rule[] = [
         poolExample('data', { taints: [dedicatedTaint] }),
         poolExample('data', { taints: [dedicatedTaint, gpuTaint] }),
         poolExample('data', { schedulable: false }),
+        poolExample(''),
       ],
       good: [
         nodesExample([buildExampleNode({ arch: 'amd64' })], amd64Only),
@@ -84,7 +85,6 @@ export const noNodeFitsRules: readonly Rule[] = [
         ruleExample.statefulSet(amd64Only),
         poolExample('data', { taints: [gpuTaint] }, { tolerations: [buildToleration(gpuTaint)] }),
         poolExample('dat'),
-        poolExample(''),
       ],
     },
   },
@@ -153,12 +153,29 @@ function checkSomeNodeFits(context: RuleContext, workload: WorkloadWithPaths): P
   if (findEmptyPool(context, workload)) return null
   const selectedPool = findSelectedPool(context, workload)
   const pool = selectedPool && selectedPool.nodes.length > 0 ? selectedPool : null
-  const finding =
-    (pool && reportTaintedPool(context, workload, pool)) ?? reportUnfitNodes(context, workload, pool)
+  const finding = pool
+    ? (reportTaintedPool(context, workload, pool) ?? reportUnfitNodes(context, workload, pool))
+    : (reportUnnamedPool(context, workload, selectedPool) ?? reportUnfitNodes(context, workload, null))
   // For CoreDNS, this is only a warning, because the API starts without DNS.
   return finding && workload.name === 'CoreDNS'
     ? { severity: 'warning', stops: 'its-pod', ...finding }
     : finding
+}
+
+/** The page asks for the name as a value to fill in, but a pipeline with an unset variable must stop. */
+function reportUnnamedPool(
+  context: RuleContext,
+  workload: WorkloadWithPaths,
+  pool: SelectedPool | null,
+): PodsFinding | null {
+  if (context.isInWebPage || hasAutomaticNodeProvisioning(context.host)) return null
+  if (pool?.names.join('') !== '') return null
+  return {
+    workload,
+    paths: listPoolPaths(context, workload),
+    describe: (pods) =>
+      t`No node can run the ${pods}, because the name of the pool in ${pool.labelKey} is empty.`,
+  }
 }
 
 function reportTaintedPool(
