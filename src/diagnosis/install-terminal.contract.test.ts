@@ -24,7 +24,7 @@ const outputs: readonly (readonly [RegExp, string])[] = [
     'Name:               n1\nRoles:              <none>\nTaints:             <none>',
   ],
   [/^kubectl get statefulsets/, 'No resources found in team namespace.'],
-  [/^kubectl get namespace team 2>\/dev\/null /, 'namespace/team created'],
+  [/^kubectl get namespace team --ignore-not-found /, 'namespace/team created'],
   [/^kubectl get namespace/, `${notFound}\nnamespace/team created`],
   [/^helm install/, 'NAME: dev\nNAMESPACE: team\nSTATUS: deployed\nREVISION: 1\nTEST SUITE: None'],
   [

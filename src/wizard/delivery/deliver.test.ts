@@ -186,7 +186,7 @@ test.each(['helm', 'vcluster', 'terraform'] as const)('an opened file keeps its 
 test.each([
   [
     'posix',
-    /^kubectl get namespace shop 2>\/dev\/null \|\| kubectl create namespace shop\nhelm install [^]*<<'VALUES'\n/,
+    /^kubectl get namespace shop --ignore-not-found \| grep \. \|\| kubectl create namespace shop\nhelm install [^]*<<'VALUES'\n/,
   ],
   [
     'powershell',

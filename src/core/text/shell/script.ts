@@ -125,8 +125,9 @@ const posixOnlySyntaxPattern = /[|<>(){}&;`\\]|\$(?![a-z])/
 const portableLinePattern =
   /^\s*(?:$|#|(?:argocd|aws|az|cd|clusterctl|crane|docker|eksctl|flux|gcloud|git|helm|kind|kubectl|minikube|oc|scp|sops|terraform|tofu|vcluster|vcluster-wizard|winget) )/
 
-/** Matches `kubectl … 2>/dev/null || kubectl …` with plain words. Windows PowerShell 5 has no `||`. */
-const fallbackLinePattern = /^(?<first>kubectl [\w -]+) 2>\/dev\/null \|\| (?<second>kubectl [\w -]+)$/gm
+/** Matches the line of `formatEnsureNamespaceCommand`. Windows PowerShell 5 has no `||`. */
+const fallbackLinePattern =
+  /^(?<first>kubectl [\w -]+) --ignore-not-found \| grep \. \|\| (?<second>kubectl [\w -]+)$/gm
 
 /** Returns the same commands for PowerShell, or null if it cannot run them. */
 export function convertToPowershell(posixCommands: string): string | null {

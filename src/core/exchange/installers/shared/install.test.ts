@@ -53,8 +53,12 @@ test('with Helm: check the cluster, install, see the pods, connect', async () =>
 
 test('a new virtual cluster never replaces a release', async () => {
   const [, helm] = await stepsOf('helm', available)
-  expect(helm?.commands).toMatch(/^kubectl get namespace team 2>\/dev\/null \|\| .*\nhelm install dev /)
+  expect(helm?.commands).toMatch(
+    /^kubectl get namespace team --ignore-not-found \| grep \. \|\| .*\nhelm install dev /,
+  )
   expect(helm?.commands).not.toContain('--create-namespace')
+  // A login plug-in of kubectl asks for a sign-in on standard error, and then waits.
+  expect(helm?.commands).not.toContain('2>')
   const [, vcluster] = await stepsOf('vcluster', available)
   expect(vcluster?.commands).toMatch(/^vcluster create dev .*--connect=false/)
   for (const tool of ['vcluster', 'argo-cd', 'flux', 'cluster-api', 'manifests', 'kustomize'] as const) {
@@ -208,7 +212,7 @@ test("the user's own Secret is checked after its namespace is created", async ()
   const [check, prepare] = await stepsOf('helm', withValues({ controlPlane: { statefulSet: { env } } }))
   expect(check?.commands).not.toContain('mine')
   expect(prepare?.commands).toBe(
-    'kubectl get namespace team 2>/dev/null || kubectl create namespace team\nkubectl describe secret/mine --namespace=team',
+    'kubectl get namespace team --ignore-not-found | grep . || kubectl create namespace team\nkubectl describe secret/mine --namespace=team',
   )
 })
 
