@@ -4,15 +4,16 @@ import { compareInBrowser, type Figures } from './sites.ts'
 
 const steps = ['start', 'backing-store', 'high-availability', 'scheduling', 'persistence']
 const clicksPerStep = 5
-const rounds = 8
+const clickCount = 200
 
 /**
  * Runs in the page: gives another answer, and returns the milliseconds until it is painted. Answers without a
- * host cluster would hide steps.
+ * host cluster would hide steps. Returns null if the step shows no other answer.
  */
 const click = (turn: number): string => `(async () => {
   const answers = [...document.querySelectorAll('main :is([type=radio]:not(:checked, [name=start-way]), [role=switch]):enabled')]
     .filter(({ value }) => !/standalone|docker|none/.test(value))
+  if (answers.length === 0) return null
   const start = performance.now()
   answers[${turn} * 7919 % answers.length].click()
   await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)))
@@ -24,11 +25,12 @@ async function walk(browser: Browser, url: string): Promise<Figures> {
   await page.goto(url)
   await page.getByTestId('code-pane').waitFor()
   const times: number[] = []
-  for (const step of Array.from({ length: rounds }, () => steps).flat()) {
-    await page.locator(`nav li > a[href="#${step}"]`).click()
-    for (let index = 0; index < clicksPerStep; index++) {
+  for (let visit = 0; times.length < clickCount; visit++) {
+    await page.locator(`nav li > a[href="#${steps[visit % steps.length]}"]`).click()
+    for (let index = 0; index < clicksPerStep && times.length < clickCount; index++) {
       await page.waitForTimeout(100)
-      times.push(await page.evaluate<number>(click(times.length)))
+      const time = await page.evaluate<number | null>(click(times.length))
+      if (time !== null) times.push(time)
     }
   }
   await page.close()
