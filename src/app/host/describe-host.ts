@@ -2,9 +2,8 @@ import { useEffect, useState } from 'react'
 import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/index.ts'
 import { getLanguageId, translate } from '../../i18n/index.ts'
 import { platforms } from '../../wizard/form/conditions.ts'
-import { toPlatformCard } from '../../core/chart/facts/platform.ts'
 import { hostCheckMessages as messages } from './host-messages.ts'
-import type { StatedClusterFacts } from '../../core/index.ts'
+import { type StatedClusterFacts, toPlatformCard } from '../../core/index.ts'
 
 // Builds the texts that describe the facts that were read from the host cluster with kubectl, and their age.
 // The hook `useAgeMs` keeps that age up to date.

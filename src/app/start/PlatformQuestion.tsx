@@ -1,5 +1,11 @@
-import { type PlatformCard, platformCards, toPlatformCard } from '../../core/chart/facts/platform.ts'
-import { isMinorAtLeast, resolveDeploymentMode, type Config } from '../../core/index.ts'
+import {
+  isMinorAtLeast,
+  resolveDeploymentMode,
+  type Config,
+  type PlatformCard,
+  platformCards,
+  toPlatformCard,
+} from '../../core/index.ts'
 import { hostlessPresets, platformByDeploymentMode } from '../../wizard/steps/start/presets.ts'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import type { PlatformCard } from '../../core/chart/facts/platform.ts'
+import type { PlatformCard } from '../../core/index.ts'
 
 /** Messages of the first step. The starting points have their own texts. */
 export const messages = {

@@ -7,11 +7,10 @@ import {
   listUsableHostNodes,
   hasAutomaticNodeProvisioning,
   objectListIds,
-  platformTitles,
 } from '../../core/cluster/host/index.ts'
 import { formatColumns, toPrintableLine } from '../safe-text.ts'
 import { pluralSuffix } from '../../i18n/index.ts'
-import { findKindToShow } from '../../core/index.ts'
+import { findKindToShow, platformTitles } from '../../core/index.ts'
 
 // The text that the command `cluster` prints: what we learned about the host cluster from the output of
 // kubectl.

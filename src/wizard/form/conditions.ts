@@ -11,8 +11,8 @@ import {
   type Edit,
   type Platform,
   platformIds,
+  platformTitles,
 } from '../../core/index.ts'
-import { platformTitles } from '../../core/cluster/host/platform-titles.ts'
 import type { ConfigCondition } from './step.ts'
 
 // Building blocks for the wizard's steps: conditions that decide when a field is shown, helpers for dotted

@@ -1,6 +1,7 @@
 import {
   listEgressDestinations,
   dnsEgressByPlatform,
+  getPlatformFacts,
   isSameJson,
   parsersByFormat,
   getAtPath,
@@ -11,7 +12,6 @@ import {
   mayUseCloudIdentity,
   type Platform,
 } from '../../../core/index.ts'
-import { getPlatformFacts } from '../../../core/chart/facts/platform.ts'
 import { listAllowedNamespaces, withAllowedNamespaces } from './namespace-rules.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { withDnsServerEgressRule } from '../workloads/dns-zones.ts'
