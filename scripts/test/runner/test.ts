@@ -150,17 +150,16 @@ function ofChange(changed: readonly string[]): readonly Step[] {
   ]
 }
 
-/** Browsers run the built site, so a second version of Node need not repeat their tests. */
-function ifBrowsersWanted(steps: readonly Step[]): readonly Step[] {
-  if (!options['no-browsers']) return steps
-  notes.push('Not run: the browser tests (--no-browsers).')
-  return []
+const skippedPartsByOption = {
+  // Browsers run the built site, so a second version of Node need not repeat their tests.
+  'no-browsers': 'the browser tests',
+  // A few bytes over a budget are no reason to keep a working site from being published.
+  'no-size': 'the size budgets',
 }
 
-/** A few bytes over a budget are no reason to keep a working site from being published. */
-function ifSizeWanted(): readonly Step[] {
-  if (!options['no-size']) return [size]
-  notes.push('Not run: the size budgets (--no-size).')
+function skipIfSet(option: keyof typeof skippedPartsByOption, steps: readonly Step[]): readonly Step[] {
+  if (!options[option]) return steps
+  notes.push(`Not run: ${skippedPartsByOption[option]} (--${option}).`)
   return []
 }
 
@@ -169,13 +168,17 @@ function stepsToRun(): readonly Step[] {
   if (options.rest) return [vitest(listTests(sources, 'rest')), ...allStyle]
   if (options.ci) {
     const tests = vitest(listTests(sources, 'rest', 'slow'))
-    const inBrowsers = ifBrowsersWanted(inAllBrowsers('--grep-invert=@journey'))
+    const inBrowsers = skipIfSet('no-browsers', inAllBrowsers('--grep-invert=@journey'))
     return [tests, ...allStyle, ...site, ...ofRelease, ...inBrowsers]
   }
-  const checks = [...site, ...ifSizeWanted(), ...types]
+  const checks = [...site, ...skipIfSet('no-size', [size]), ...types]
   if (isExhaustive)
     return [vitest([]), ...checks, ...allStyle, ...ofRelease, ...onlyExhaustive, ...inAllBrowsers()]
-  return [vitest(listTests(sources, 'main')), ...checks, ...ifBrowsersWanted([playwright('--grep=@journey')])]
+  return [
+    vitest(listTests(sources, 'main')),
+    ...checks,
+    ...skipIfSet('no-browsers', [playwright('--grep=@journey')]),
+  ]
 }
 
 rmSync('.tmp', { recursive: true, force: true })
