@@ -47,7 +47,7 @@ function namePasswordSecret(causes: SelectedCauses, { values }: ValuesFileFacts)
   const secret = readPostgresSecret(getAtPath(values ?? {}, controlPlaneEnvPath))
   if (!secret || !isPostgresUrl(url) || withoutPostgresPassword(url) !== url) return causes
   const name = keepIfValidWord('name', secret.name) ?? 'SECRET'
-  const key = /^[\w.-]+$/.test(secret.key) ? secret.key : 'KEY'
+  const key = keepIfValidWord('key', secret.key) ?? 'KEY'
   const steps = [
     {
       text: t`PGPASSWORD comes from the Secret ${name}. Compare its length with that of the password: without single quotes, a shell cuts a password at $, & or a space.`,

@@ -7,6 +7,8 @@ const patternsByKind = {
   name: /^[a-z\d](?:[a-z\d.-]{0,251}[a-z\d])?$/,
   /** A kind and a name, such as `Service/web`. */
   object: /^[A-Z]\w{0,62}\/[a-z\d][a-z\d.:-]{0,252}$/,
+  /** A key of a Secret or ConfigMap. */
+  key: /^[\w.-]+$/,
   /** A DNS name. */
   host: /^\w[\w.-]{0,252}$/,
   /** The name of a context in a kubeconfig. */

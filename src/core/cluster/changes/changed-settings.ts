@@ -214,7 +214,7 @@ export function formatRedactedSetting(release: RenderedRelease, path: Path): str
   return shorten(formatValue(readRedactedSetting(release, path) ?? '') || t`not set`, maxValueLength)
 }
 
-function readRedactedSetting({ effectiveValues }: RenderedRelease, path: Path): Json | undefined {
+export function readRedactedSetting({ effectiveValues }: RenderedRelease, path: Path): Json | undefined {
   const value = getAtPath(effectiveValues, path)
   if (value === undefined || value === null || value === '') return undefined
   // Redaction depends on the keys, so it gets the value with its whole path.

@@ -1,18 +1,11 @@
 import { t } from '../../../i18n/index.ts'
 import { applyEditToValues } from '../../apply.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
-import { redact } from '../secrets/redact.ts'
 import { storeDisplayNames, storeEnabledPaths } from '../topology/stores.ts'
 import type { Edit } from '../../config.ts'
 import type { Path, JsonObject } from '../../text/json.ts'
-import {
-  doPathsOverlap,
-  diffValues,
-  isSameJson,
-  getAtPath,
-  setAtPath,
-  splitDottedPath,
-} from '../../text/values/tree.ts'
+import { doPathsOverlap, diffValues, isSameJson, getAtPath, splitDottedPath } from '../../text/values/tree.ts'
+import { readRedactedSetting } from './changed-settings.ts'
 import type { ChangeEffect } from './effect.ts'
 import type { RemedyStepId, UpgradeWorkaround } from './remedy-steps.ts'
 import { listChangeEffects } from './effects.ts'
@@ -221,7 +214,7 @@ function buildRestoringCorrection(
   const isCausedByNewStore = isSameJson(mainCausePath, newStoreEnabledPath)
   if (isCausedByNewStore)
     return { title: t`Keep ${storeDisplayNames[getReleaseStore(runningRelease)]}`, edits }
-  return { title: formatKeepValueTitle(runningRelease.effectiveValues, firstEdit.path), edits }
+  return { title: formatKeepValueTitle(runningRelease, firstEdit.path), edits }
 }
 
 /**
@@ -253,12 +246,10 @@ const plainLinePattern = /^[^\n{]+$/
  * Names the value only if it is a number or a one-line text. A section, a boolean or a manifest would mean
  * nothing on a button, and a password must not appear there.
  */
-function formatKeepValueTitle(values: JsonObject, path: Path): string {
-  const value = getAtPath(values, path)
+function formatKeepValueTitle(release: RenderedRelease, path: Path): string {
+  const value = getAtPath(release.effectiveValues, path)
   const isPlainLine =
-    typeof value === 'string' &&
-    plainLinePattern.test(value) &&
-    getAtPath(redact(setAtPath({}, path, value)).values, path) === value
+    typeof value === 'string' && plainLinePattern.test(value) && readRedactedSetting(release, path) === value
   return typeof value === 'number' || isPlainLine ? t`Keep ${String(value)}` : t`Keep the current setting`
 }
 

@@ -1,9 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
 import { listStorageClassSettings, type StorageClassSetting } from '../../../cluster/topology/volumes.ts'
-import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import type { StatedClusterFacts } from '../../../config.ts'
 import { cloudDiskDrivers, hyperdiskBalanced, isDiskType, guessDiskType } from '../../../chart/facts/disks.ts'
-import { findUnmetKubeVersionForClass } from '../../../chart/facts/platform.ts'
+import { findUnmetKubeVersionForClass, getPlatformFacts } from '../../../chart/facts/platform.ts'
 import {
   recommendStorageClass,
   detectEbsDriver,
