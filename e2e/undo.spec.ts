@@ -179,6 +179,20 @@ test('Ctrl+Z takes back invalid text that was left, and not the change before it
   expect(await readFile(wizard)).toContain('EKS')
 })
 
+test('Ctrl+Z takes back a paste into unfinished text alone', async ({ wizard, page }) => {
+  await wizard.open('pods-and-image')
+  await wizard.whole()
+  await page.getByRole('button', { name: 'Add label' }).first().click()
+  await page.keyboard.type('team')
+  const value = page.getByRole('textbox', { name: 'label 1: value' })
+  await paste(page, value, 'wrong')
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(value).toHaveValue('')
+  await expect(value).toBeFocused()
+  await expect(page.getByRole('textbox', { name: 'label 1: key' })).toHaveValue('team')
+  expect(await readFile(wizard)).not.toContain('wrong')
+})
+
 test('Ctrl+Z takes back a row from its value to its key', async ({ wizard, page }) => {
   await wizard.open('pods-and-image')
   await wizard.whole()

@@ -13,7 +13,9 @@ export const isEditable = (target: EventTarget | null): boolean =>
 export function readUndoShortcut(event: KeyboardEvent): 'undo' | 'redo' | null {
   const hasShortcutModifier = (event.ctrlKey || event.metaKey) && !event.altKey
   if (!hasShortcutModifier) return null
-  const key = event.key.toLowerCase()
+  // A Russian keyboard has no Z. The position cannot always count, because a German one swaps Y and Z.
+  const isOtherScript = /^[^\p{ASCII}\p{Script=Latin}]$/u.test(event.key)
+  const key = (isOtherScript ? event.code.replace('Key', '') : event.key).toLowerCase()
   if (key === 'z') return event.shiftKey ? 'redo' : 'undo'
   return key === 'y' ? 'redo' : null
 }

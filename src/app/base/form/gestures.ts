@@ -1,7 +1,8 @@
 import type { Config } from '../../../core/index.ts'
 import { runKeepingFocus } from '../components/keep-focus.ts'
 import { isEditable, readUndoShortcut } from '../components/shortcut-keys.ts'
-import { redo, undo } from '../state/dispatch.ts'
+import { readPlace } from '../routing/place.ts'
+import { moveStepInSight } from '../state/dispatch.ts'
 import { useInvalidInputStore } from '../state/invalid-inputs.ts'
 import { getWizardState } from '../state/store.ts'
 
@@ -23,11 +24,24 @@ let focusBeforeEdit: Element | null = null
 /** The box that was edited last, with the config at the time when it was left. */
 let lastEdit: { readonly box: TextBox; configOnLeaving?: Config } | null = null
 
+interface Paste {
+  readonly box: TextBox
+  readonly wasTextInvalid: boolean
+  readonly textBeforeTyping: string
+  readonly undoStackBefore: readonly Config[]
+}
+
+/** Set while the gesture is a paste, cut or drop that the browser has carried out. */
+let plainPaste: Paste | null = null
+
+/** The box in which the user is pressing the undo or redo key, once or several times. */
+let undoOrigin: { readonly box: TextBox; readonly place: string } | null = null
+
 export const getGestureNumber = (): number => gestureNumber
 
 // Leaving a control starts no gesture, because what it writes on leaving belongs to the typing.
 const listenersByEventType = {
-  click: startGesture,
+  click: handleClick,
   focusin: startGesture,
   focusout: noteLeaving,
   paste: startGesture,
@@ -44,6 +58,12 @@ export function setGesturesWatched(isWatched: boolean): void {
 function startGesture(): void {
   gestureNumber++
   typedBox = null
+  plainPaste = null
+}
+
+function handleClick(): void {
+  undoOrigin = null
+  startGesture()
 }
 
 const readFieldName = (box: TextBox): string | undefined =>
@@ -81,9 +101,10 @@ function returnToInvalidText(event: KeyboardEvent): boolean {
 
 /** In a single line, these keys do not type: they change a number, choose an option or add a row. */
 const actionKeys = new Set(['ArrowUp', 'ArrowDown', 'Enter'])
+const modifierKeys = new Set(['Control', 'Meta', 'Shift'])
 
 function handleKey(event: KeyboardEvent): void {
-  if (returnToInvalidText(event)) return
+  if (returnToInvalidText(event) || continueAfterRemovedBox(event) || leavePasteToBrowser(event)) return
   const { target: box, key, repeat, isComposing } = event
   if (!isFieldBox(box) || isComposing) return
   // Enter in a YAML box inserts its text by script, without `beforeinput`.
@@ -94,9 +115,44 @@ function handleKey(event: KeyboardEvent): void {
   if (!shortcut) return
   const isTyping = box === typedBox && (shortcut === 'redo' || box.value !== textsBeforeTyping.get(box))
   if (isTyping || hasInvalidText(box)) return
+  undoOrigin = { box, place: readPlace() }
+  moveStep(event, shortcut)
+}
+
+function moveStep(event: KeyboardEvent, direction: 'undo' | 'redo'): void {
   event.preventDefault()
   startGesture()
-  runKeepingFocus(shortcut === 'undo' ? undo : redo)
+  runKeepingFocus(() => moveStepInSight(direction))
+}
+
+/**
+ * Undoing a row removes its box, and the focus lands on a control from which the key would reach every step.
+ * Returns true if the key still counts as pressed in that box.
+ */
+function continueAfterRemovedBox(event: KeyboardEvent): boolean {
+  const shortcut = readUndoShortcut(event)
+  if (!shortcut && !modifierKeys.has(event.key)) undoOrigin = null
+  if (!shortcut || !undoOrigin || isEditable(event.target)) return false
+  if (undoOrigin.box.isConnected || undoOrigin.place !== readPlace()) return false
+  event.stopPropagation()
+  moveStep(event, shortcut)
+  return true
+}
+
+/**
+ * The page cannot take back a paste alone if its step includes unfinished text, or if it made no step, as a
+ * comment does. Returns true if the paste now counts as typing.
+ */
+function leavePasteToBrowser(event: KeyboardEvent): boolean {
+  if (readUndoShortcut(event) !== 'undo' || plainPaste?.box !== event.target) return false
+  const { box, wasTextInvalid, undoStackBefore, textBeforeTyping } = plainPaste
+  const hasOwnStep = !wasTextInvalid && undoStackBefore !== getWizardState().undoStack
+  if (hasOwnStep) return false
+  plainPaste = null
+  typedBox = box
+  // The key Ctrl has noted the pasted text as the limit for the browser.
+  textsBeforeTyping.set(box, textBeforeTyping)
+  return true
 }
 
 /** Matches input types such as `insertFromPaste` and `deleteByCut`. */
@@ -109,8 +165,16 @@ function handleInput(event: Event): void {
     return
   }
   lastEdit = isFieldBox(target) ? { box: target } : null
-  if (!isFieldBox(target) || clipboardOrDragPattern.test(inputType)) {
+  if (!isFieldBox(target)) {
     startGesture()
+  } else if (clipboardOrDragPattern.test(inputType)) {
+    startGesture()
+    plainPaste = {
+      box: target,
+      wasTextInvalid: hasInvalidText(target),
+      textBeforeTyping: textsBeforeTyping.get(target) ?? '',
+      undoStackBefore: getWizardState().undoStack,
+    }
   } else if (target !== typedBox) {
     startGesture()
     typedBox = target

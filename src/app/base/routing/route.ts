@@ -138,7 +138,8 @@ export function useView(stepIds: readonly string[]): string {
  * settings.
  */
 export function navigate(route: string): void {
-  if (route === 'settings' || route !== readRequestedView()) location.hash = route
+  const openRoute = route === 'settings' ? readCurrentRoute() : readRequestedView()
+  if (route !== openRoute) location.hash = route
 }
 
 /** What a share link opens. */
@@ -149,7 +150,7 @@ export interface LinkDestination {
   readonly tab?: string
 }
 
-const allStepIds = wizardStepOutlines.map(({ id }) => id)
+export const allStepIds = wizardStepOutlines.map(({ id }) => id)
 
 /** Returns the view that a share link opens; null if the link names no view, or an unknown one. */
 export function resolveLinkView({ step }: LinkDestination): string | null {

@@ -25,25 +25,37 @@ export interface ConfigChange {
 /** `history` stands for Undo and Redo. */
 export type ChangeSource = 'field' | 'action' | 'history'
 
+const noPlaces = { undo: [], redo: [] }
+
 /** Returns null if there is nothing to undo. */
 export function planUndo(): ConfigChange | null {
-  const { config, undoStack, redoStack } = getWizardState()
+  const { config, undoStack, redoStack, places = noPlaces } = getWizardState()
   const earlierConfig = undoStack.at(-1)
   if (!earlierConfig) return null
+  const [place = '', ...undo] = places.undo
   return {
     config: earlierConfig,
-    history: { undoStack: undoStack.slice(0, -1), redoStack: [config, ...redoStack] },
+    history: {
+      undoStack: undoStack.slice(0, -1),
+      redoStack: [config, ...redoStack],
+      places: { undo, redo: [place, ...places.redo] },
+    },
   }
 }
 
 /** Returns null if there is nothing to redo. */
 export function planRedo(): ConfigChange | null {
-  const { config, undoStack, redoStack } = getWizardState()
+  const { config, undoStack, redoStack, places = noPlaces } = getWizardState()
   const undoneConfig = redoStack[0]
   if (!undoneConfig) return null
+  const [place = '', ...redo] = places.redo
   return {
     config: undoneConfig,
-    history: { undoStack: [...undoStack, config], redoStack: redoStack.slice(1) },
+    history: {
+      undoStack: [...undoStack, config],
+      redoStack: redoStack.slice(1),
+      places: { undo: [place, ...places.undo], redo },
+    },
   }
 }
 
@@ -52,8 +64,8 @@ const maxUndoSteps = 200
 interface UndoStep {
   readonly undoGroup: string | undefined
   readonly stateBefore: WizardState
-  /** The stack with this step. The page does not have it while the step is empty. */
-  readonly undoStack: readonly Config[]
+  /** The history with this step. The page does not have it while the step is empty. */
+  readonly history: UndoHistory
 }
 
 /** The undo step of the last edit, which further edits of its group extend. */
@@ -68,12 +80,19 @@ export function closeUndoStep(): void {
 }
 
 /** Returns null if the page already has `editedConfig`. */
-export function planConfigEdit(editedConfig: Config, undoGroup: string | undefined): ConfigChange | null {
-  const { config, undoStack } = getWizardState()
+export function planConfigEdit(
+  editedConfig: Config,
+  undoGroup: string | undefined,
+  place: string,
+): ConfigChange | null {
+  const { config, undoStack, places = noPlaces } = getWizardState()
   if (editedConfig === config) return null
-  const nextUndoStack =
-    findStepToContinue(undoGroup)?.undoStack ?? [...undoStack, config].slice(-maxUndoSteps)
-  return { config: editedConfig, history: { undoStack: nextUndoStack, redoStack: [] }, undoGroup }
+  const history = findStepToContinue(undoGroup)?.history ?? {
+    undoStack: [...undoStack, config].slice(-maxUndoSteps),
+    redoStack: [],
+    places: { undo: [place, ...places.undo].slice(0, maxUndoSteps), redo: [] },
+  }
+  return { config: editedConfig, history, undoGroup }
 }
 
 /**
@@ -82,7 +101,7 @@ export function planConfigEdit(editedConfig: Config, undoGroup: string | undefin
  */
 export function showConfigChange(change: ConfigChange, catalog: Catalog, source: ChangeSource): void {
   const { config, history, undoGroup } = change
-  const newStep = { undoGroup, stateBefore: getWizardState(), undoStack: history.undoStack }
+  const newStep = { undoGroup, stateBefore: getWizardState(), history }
   openStep = source === 'history' ? null : (findStepToContinue(undoGroup) ?? newStep)
   // The fast way is not available while the page is still loading its rules.
   const isShownEarly = source === 'field' && showValuesEarlyIfPossible(config, history)

@@ -13,6 +13,7 @@ import type { ActionEnvironment } from '../../../wizard/actions/question-input.t
 import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
+import { readPlace } from '../routing/place.ts'
 import { getChartCatalog, getConfigManifests, loadMissingCharts } from './charts-for-actions.ts'
 import {
   type ChangeSource,
@@ -42,6 +43,11 @@ interface DispatchOptions {
 /** Actions that form one undo step, or a move through the undo history. */
 interface ChangeRequest extends DispatchOptions {
   readonly actions: readonly Action[] | 'undo' | 'redo'
+  /**
+   * Where the user was, who may have moved on when the request has its turn. With a place, Undo and Redo move
+   * only a step that was made there.
+   */
+  readonly place?: string
 }
 
 /** Undo and redo have no actions. */
@@ -77,7 +83,7 @@ export const pageActionEnvironment: ActionEnvironment = {
  * chart loads, the actions wait in the queue.
  */
 export const dispatch = (actions: Action | readonly Action[], options: DispatchOptions = {}): void =>
-  enqueueRequest({ ...options, actions: [actions].flat() })
+  enqueueRequest({ ...options, actions: [actions].flat(), place: readPlace() })
 
 export const dispatchEdit = (
   patch: ConfigPatch | ((config: Config) => ConfigPatch),
@@ -92,6 +98,10 @@ export const dispatchAnswer = (
 
 export const undo = (): void => enqueueRequest({ actions: 'undo' })
 export const redo = (): void => enqueueRequest({ actions: 'redo' })
+
+/** Undoes or redoes the next step only if it was made where the user works now. */
+export const moveStepInSight = (direction: 'undo' | 'redo'): void =>
+  enqueueRequest({ actions: direction, place: readPlace() })
 
 /** Checks whether the user has taken actions that are not applied to the config yet. */
 export const hasPendingActions = (): boolean => queue.length > 0
@@ -255,12 +265,14 @@ async function awaitLoadOrDropRequest<Result>(
 }
 
 /** Returns the change that a request asks for, or null if the config stays as it is. */
-function planChange({ actions, undoGroup }: ChangeRequest): ConfigChange | null {
-  if (actions === 'undo') return planUndo()
-  if (actions === 'redo') return planRedo()
+function planChange({ actions, undoGroup, place = '' }: ChangeRequest): ConfigChange | null {
+  if (typeof actions === 'string') {
+    if (place !== '' && place !== getWizardState().places?.[actions][0]) return null
+    return actions === 'undo' ? planUndo() : planRedo()
+  }
   let { config } = getWizardState()
   for (const action of actions) config = computeConfigAfterAction(action, config)
-  return planConfigEdit(config, undoGroup)
+  return planConfigEdit(config, undoGroup, place)
 }
 
 /** Removes the first request from the queue, and shows its change if it has one. */

@@ -40,7 +40,12 @@ import { getTodayIsoDate } from '../text/dates.ts'
 export interface UndoHistory {
   readonly undoStack: readonly Config[]
   readonly redoStack: readonly Config[]
+  /** Unset until the first edit, so the steps from before a reload have no place. */
+  readonly places?: StepPlaces | undefined
 }
+
+/** Where the steps of each stack were made (see `readPlace`), beginning with the one that moves next. */
+type StepPlaces = Readonly<Record<'undo' | 'redo', readonly string[]>>
 
 /** The state of the page: the config, everything derived from it, and the undo history. */
 export interface WizardState extends UndoHistory {
@@ -159,7 +164,7 @@ export let hydrationState: WizardState | null = null
 export function showConfig(
   config: Config,
   catalog: Catalog,
-  { undoStack, redoStack, viewBeforeEdit }: UndoHistory & Pick<WizardState, 'viewBeforeEdit'>,
+  { undoStack, redoStack, places, viewBeforeEdit }: UndoHistory & Pick<WizardState, 'viewBeforeEdit'>,
 ): void {
   const areOutputsReady = findMatchingEngine(config) !== null
   const view = deriveConfigView(config, catalog)
@@ -173,6 +178,7 @@ export function showConfig(
       areOutputsReady,
       undoStack,
       redoStack,
+      places,
       viewBeforeEdit,
       stateBeforePendingEdit: null,
     },
