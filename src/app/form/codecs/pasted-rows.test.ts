@@ -11,6 +11,8 @@ const catalog = await loadCatalog('0.38')
 const env = 'controlPlane.statefulSet.env'
 const flags = 'controlPlane.distro.k8s.apiServer.extraArgs'
 const mounts = 'controlPlane.statefulSet.persistence.addVolumeMounts'
+const nodeSelector = 'controlPlane.statefulSet.scheduling.nodeSelector'
+const tolerations = 'controlPlane.statefulSet.scheduling.tolerations'
 const annotations = 'controlPlane.statefulSet.annotations'
 
 /** Pastes into a new row, and returns the value of the setting, its error, or null for plain text. */
@@ -64,6 +66,11 @@ test.each([
   ],
   [annotations, 'annotations: {a: &x true, b: *x, c: "1" } # 2', { a: 'true', b: 'true', c: '1' }],
   [annotations, 'a: ~', null],
+  [nodeSelector, 'nodeSelector:\ndisktype: ssd', null],
+  [nodeSelector, 'spec:\n  nodeSelector:\n  disktype: ssd', null],
+  [nodeSelector, 'nodeSelector:\n  disktype: ssd\n  gpu:', { disktype: 'ssd', gpu: '' }],
+  [nodeSelector, 'example.com/gpu:\ndisktype: ssd', { 'example.com/gpu': '', disktype: 'ssd' }],
+  [tolerations, '- key: a\n  value:\n  effect: NoSchedule', [{ key: 'a', value: '', effect: 'NoSchedule' }]],
   [env, '- name: UMASK\n  value: 0027', [{ name: 'UMASK', value: '0027' }]],
   [flags, '- --v\n- 03', ['--v', '03']],
   [mounts, '- {name: 1, readOnly: true}', [{ name: '1', readOnly: true }]],

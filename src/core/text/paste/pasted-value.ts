@@ -80,7 +80,7 @@ function quoteStrings(text: string, isString: StringTest): string {
 
 /** Lists the unquoted scalars that must be strings, with their keys, in the order of the text. */
 function listStringRanges(node: YamlNode, isString: StringTest): readonly { start: number; end: number }[] {
-  return node.children.flatMap(({ key, keyNode, value, hasColon, afterIndicatorOffset }) => {
+  return node.children.flatMap(({ key, keyNode, value, hasColon, afterIndicatorOffset }, index) => {
     if (isCollection(value)) return listStringRanges(value, isString)
     if (!isString(key)) return []
     const scalarRanges = [keyNode, value].flatMap((scalar) =>
@@ -89,8 +89,17 @@ function listStringRanges(node: YamlNode, isString: StringTest): readonly { star
         : [],
     )
     const isEmpty = value.kind === 'empty' && hasColon && !value.isTagged && value.anchor === null
-    return isEmpty
+    return isEmpty && !isLostHeading(node, index, isString)
       ? [...scalarRanges, { start: afterIndicatorOffset, end: afterIndicatorOffset }]
       : scalarRanges
   })
+}
+
+/**
+ * Where the indentation was lost, `nodeSelector:` above other lines is their heading, and must not become an
+ * empty label. An item of a list has known keys, so a toleration's `value:` is not a heading.
+ */
+function isLostHeading({ children, isFlow }: YamlNode, index: number, isString: StringTest): boolean {
+  const takesAnyKey = isString('')
+  return takesAnyKey && !isFlow && index < children.length - 1 && /^\w+$/.test(children[index]?.key ?? '')
 }
