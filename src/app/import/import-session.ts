@@ -25,6 +25,8 @@ interface ImportAnswers {
   readonly distro: LegacyDistro | null
   /** The release that the user has selected, if the text contains several. */
   readonly releaseName: string | null
+  /** What the user has entered into the form about the release, by the name of the field. */
+  readonly enteredFields: Readonly<Record<string, string>>
 }
 
 /** Where the text came from, and the result of parsing it. */
@@ -49,7 +51,7 @@ export type ImportSource =
   | { readonly ok: true; readonly text: string; readonly file?: NamedFile }
   | { readonly ok: false; readonly message: string }
 
-const noAnswers: ImportAnswers = { chartMinor: null, distro: null, releaseName: null }
+const noAnswers: ImportAnswers = { chartMinor: null, distro: null, releaseName: null, enteredFields: {} }
 const emptyParseState: ParseState = { file: null, readError: null, parseFailure: null, parsedRelease: null }
 
 /** The text being imported. It is kept while the user looks at other views. */
@@ -60,9 +62,21 @@ export const useImportState = create<ImportState>()(() => ({
   ...emptyParseState,
 }))
 
+/** The answers belong to a text. They outlast its edits, but not its replacement. */
+export const forgetImportAnswers = (): void => useImportState.setState(noAnswers)
+
+export const rememberEnteredField = (fieldName: string, text: string): void =>
+  useImportState.setState(({ enteredFields }) => ({ enteredFields: { ...enteredFields, [fieldName]: text } }))
+
+function storeText(text: string, file: NamedFile | null = null): void {
+  if (text.trim() === '') forgetImportAnswers()
+  // The text may state its version now. Otherwise, the form asks for the entered one again.
+  useImportState.setState({ text, chartMinor: null, ...emptyParseState, file })
+}
+
 /** Replaces the text while the user types, and parses it without opening the release. */
 export function setTypedImportText(text: string): void {
-  useImportState.setState({ text, ...noAnswers, ...emptyParseState })
+  storeText(text)
   if (text.trim() !== '') void processInput({ shouldOpen: false })
 }
 
@@ -84,16 +98,22 @@ export function openImportSource(source: ImportSource): void {
  * Opens the release in a text that was pasted or dropped as a whole. If the text leaves questions open, the
  * view asks them first.
  */
-export function openImportText(givenText: string, file: NamedFile | null = null): void {
+export function openImportText(text: string, file: NamedFile | null = null): void {
+  forgetImportAnswers()
+  openEditedImportText(text, file)
+}
+
+/** Like `openImportText`, but keeps the answers, because only a part of the text may have been pasted. */
+export function openEditedImportText(givenText: string, file: NamedFile | null = null): void {
   // LF and CRLF stay. A lone CR is no line end for Git or a shell.
   const text = givenText.replaceAll(/\r(?!\n)/g, '\n')
   if (file) warnAboutDamagedFiles([file])
   const helmListReleases = parseHelmList(text)
-  useImportState.setState({ text, ...noAnswers, ...emptyParseState, file })
+  storeText(text, file)
   navigate('open')
   if (helmListReleases.length > 0) {
     // `helm list` only names releases. The text area is emptied, so that the user can paste the values next.
-    useImportState.setState({ text: '', helmListReleases })
+    useImportState.setState({ text: '', ...noAnswers, helmListReleases })
   } else if (text.trim() !== '') {
     void processInput({ shouldOpen: true })
   }
@@ -196,10 +216,15 @@ async function parseInput(state: ImportState): Promise<Partial<ParseState>> {
 
   const { importText } = await import('../../import/import-text.ts')
   await loadChartList()
-  const options = toImportOptions(state)
+  let options = toImportOptions({ ...state, distro: null })
   // The first attempt shows which chart version fits the values. If the parser assumed a different version,
   // the text is parsed again.
-  const firstAttempt = await importText(text, options)
+  let firstAttempt = await importText(text, options)
+  // The answer would overrule a distro that the text has stated since.
+  if (!firstAttempt.ok && firstAttempt.reason === 'ambiguous' && state.distro !== null) {
+    options = toImportOptions(state)
+    firstAttempt = await importText(text, options)
+  }
   if (!firstAttempt.ok) return { parseFailure: firstAttempt, parsedRelease: null }
   const chartMinor = state.chartMinor ?? suggestImportMinor(firstAttempt, getWizardState().config.chart)
   const wasRightMinorAssumed = firstAttempt.targetMinor === chartMinor

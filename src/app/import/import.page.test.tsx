@@ -226,3 +226,63 @@ spec:
     }),
   )
 })
+
+const nameField = () => screen.findByRole<HTMLInputElement>('textbox', { name: 'Name' })
+
+async function openWithAnswers(name = 'shop'): Promise<TestPage> {
+  const page = await openReader()
+  await paste(page, 'helm-get-values.txt')
+  await page.user.type(await nameField(), name)
+  await page.user.type(version(), '0.34.0')
+  return page
+}
+
+test('the answers outlast typing, a partial paste and another view', async () => {
+  const page = await openWithAnswers()
+  await page.user.type(field(), '# mine')
+  await page.user.paste(' too')
+  await page.user.click(screen.getByRole('link', { name: 'Configure' }))
+  await page.user.click(screen.getByRole('link', { name: 'Open existing' }))
+  expect((await nameField()).value).toBe('shop')
+  await waitFor(() => expect(useImportState.getState().parsedRelease?.chartMinor).toBe('0.34'))
+  await press(page, /^Open$/)
+  await waitFor(() => expect(page.config().cluster.previous?.version).toBe('0.34.0'))
+  expect(page.config().release.name).toBe('shop')
+})
+
+test.each(['paste', 'keyboard'] as const)(
+  'replacing the whole text by %s forgets the answers',
+  async (how) => {
+    const { user } = await openWithAnswers()
+    await user.click(field())
+    await user.keyboard('{Control>}a{/Control}')
+    await user[how]('sync:\n  toHost: null')
+    expect((await nameField()).value).toBe('')
+    expect(version()).toHaveProperty('value', '')
+  },
+)
+
+test('what an edit adds to the text wins over an answer, even an invalid one', async () => {
+  const page = await openReader()
+  await page.user.click(field())
+  await page.user.paste(
+    'kind: HelmRelease\napiVersion: helm.toolkit.fluxcd.io/v2\nspec:\n  chart:\n    spec:\n      chart: vcluster\n',
+  )
+  await page.user.type(await nameField(), 'Not valid')
+  await page.user.type(version(), '0.34.0')
+  await page.user.type(field(), '      version: 0.36.1\nmetadata:\n  name: team')
+  await expectText('team runs vCluster 0.36.1')
+  await press(page, /^Open$/)
+  await waitFor(() => expect(page.config().cluster.previous?.version).toBe('0.36.1'))
+  expect(page.config()).toMatchObject({ chart: '0.36', release: { name: 'team' } })
+})
+
+test('the chosen distribution outlasts an edit, unless that states another', async () => {
+  const page = await openReader()
+  await paste(page, 'legacy-ambiguous.yaml')
+  await press(page, /^k0s$/)
+  await page.user.type(field(), '# mine')
+  await expectText('Values file of the k0s chart')
+  await page.user.paste('\nvcluster:\n  image: rancher/k3s:v1.29.0-k3s1\n')
+  expect(await main().findByText(/^Values file of the k3s chart/)).toBeTruthy()
+})

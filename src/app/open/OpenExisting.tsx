@@ -1,4 +1,4 @@
-import { useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import type { ImportFailure } from '../../import/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { FileChooser } from '../../ui/FileChooser.tsx'
@@ -8,8 +8,9 @@ import { openTroubleshootingWithText } from '../base/state/dropped.ts'
 import { useStepHeadingRef } from '../base/text/step-title.ts'
 import { openChosenFiles } from '../import/take-files.ts'
 import {
+  forgetImportAnswers,
   reparseImport,
-  openImportText,
+  openEditedImportText,
   setTypedImportText,
   useImportState,
 } from '../import/import-session.ts'
@@ -77,7 +78,7 @@ export default function OpenExisting(): React.JSX.Element {
 }
 
 interface ImportTextAreaProps {
-  readonly textAreaRef: React.Ref<HTMLTextAreaElement>
+  readonly textAreaRef: React.RefObject<HTMLTextAreaElement | null>
   readonly text: string
   readonly isInvalid: boolean
 }
@@ -86,6 +87,12 @@ interface ImportTextAreaProps {
 function ImportTextArea({ textAreaRef, text, isInvalid }: ImportTextAreaProps): React.JSX.Element {
   // A change counts as typed if a key is down, unless that key is the shortcut for pasting.
   const isTypingRef = useRef(false)
+  useEffect(() => {
+    const textArea = textAreaRef.current
+    // React's `onBeforeInput` is not this event, and misses some kinds of input.
+    textArea?.addEventListener('beforeinput', forgetAnswersIfAllIsSelected)
+    return () => textArea?.removeEventListener('beforeinput', forgetAnswersIfAllIsSelected)
+  }, [textAreaRef])
   return (
     <textarea
       ref={textAreaRef}
@@ -101,14 +108,21 @@ function ImportTextArea({ textAreaRef, text, isInvalid }: ImportTextAreaProps): 
       onKeyUp={() => (isTypingRef.current = false)}
       onPaste={({ nativeEvent }) => {
         isTypingRef.current = false
+        forgetAnswersIfAllIsSelected(nativeEvent)
         pasteWithRepairedLineEnds(nativeEvent)
       }}
       onChange={({ target }) => {
         if (isTypingRef.current) setTypedImportText(target.value)
-        else openImportText(target.value)
+        else openEditedImportText(target.value)
       }}
     />
   )
+}
+
+/** A selection that was made with the mouse may lack the last line end. */
+function forgetAnswersIfAllIsSelected({ target }: Event): void {
+  const { value, selectionStart, selectionEnd } = target as HTMLTextAreaElement
+  if (value.slice(selectionStart, selectionEnd).trim() === value.trim()) forgetImportAnswers()
 }
 
 interface ParseFailureButtonsProps {

@@ -6,7 +6,12 @@ import { installerIds, chartMinorsNewestFirst, parseDnsLabel } from '../../core/
 import { parseDownloadComments } from '../../wizard/steps/start/open-file.ts'
 import { findFirstIssue, createParserSchema } from '../base/form/field.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
-import { reparseImport, findMinorOfExactVersion } from '../import/import-session.ts'
+import {
+  reparseImport,
+  findMinorOfExactVersion,
+  rememberEnteredField,
+  useImportState,
+} from '../import/import-session.ts'
 import type { ParsedImport, EnteredReleaseDetails } from '../import/open-release.ts'
 import { messages } from './messages.ts'
 import { listOfferedChartIds, resolveVersion } from '../../core/chart/releases/resolve-version.ts'
@@ -45,6 +50,7 @@ const optionalNameSchema = createParserSchema<string>((text) =>
 export function useReleaseDetailsForm(parsedImport: ParsedImport) {
   const { imported } = parsedImport
   const prefilledFields = useMemo(() => readFieldsFromComments(imported), [imported])
+  const earlierAnswers = useMemo(() => readEarlierAnswers(imported), [imported])
   const { awaits, name, namespace } = useRecovery()
   // An invalid name in a hidden field would block the form.
   const areLostNamesValid = [name, namespace].every((text) => !findFirstIssue(optionalNameSchema, text))
@@ -55,6 +61,7 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
       ...emptyFields,
       ...(awaits === 'file' && areLostNamesValid && { name, namespace }),
       ...prefilledFields,
+      ...earlierAnswers,
     },
     resetOptions: { keepDirtyValues: true, keepIsSubmitted: true },
   })
@@ -82,7 +89,11 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
   const releaseName = imported.release.name ?? fields.name
   const releaseNamespace = imported.release.namespace ?? fields.namespace
   return {
-    register,
+    register: (fieldName: keyof typeof emptyFields) =>
+      register(fieldName, {
+        onChange: ({ target }: React.ChangeEvent<HTMLInputElement>) =>
+          rememberEnteredField(fieldName, target.value),
+      }),
     handleSubmit,
     errors,
     enteredDetails,
@@ -92,6 +103,19 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
     // a version, and opening one goes through `handleSubmit`, which validates all fields.
     canOpen: !errors.name && !errors.namespace && isParsedForEnteredVersion,
   }
+}
+
+/** What the text states has no field, so an earlier answer must neither overrule it nor block the form. */
+function readEarlierAnswers(imported: ImportedRelease): Partial<typeof emptyFields> {
+  const { name, namespace } = imported.release
+  const stated: Record<string, unknown> = {
+    name,
+    namespace,
+    version: hasReliableVersion(imported),
+    tool: imported.installer,
+  }
+  const { enteredFields } = useImportState.getState()
+  return Object.fromEntries(Object.entries(enteredFields).filter(([fieldName]) => !stated[fieldName]))
 }
 
 /**
