@@ -30,12 +30,16 @@ export function PasteField(props: PasteFieldProps): React.JSX.Element {
   useEffect(() => {
     if (shouldTakeFocus && !isTooLongToShow) textAreaRef.current?.focus()
   }, [shouldTakeFocus, isTooLongToShow])
-  // A very long text is diagnosed without being put into the field.
-  const interceptLongPaste = (event: React.ClipboardEvent): void => {
-    const pastedText = event.clipboardData.getData('text/plain')
-    if (pastedText.length <= maxShownChars) return
+  const interceptText = (event: React.SyntheticEvent<HTMLTextAreaElement>, data: DataTransfer): void => {
+    const pastedText = data.getData('text/plain')
+    const { selectionStart, selectionEnd } = event.currentTarget
+    // Joined with the old text, the next error would get the old answer.
+    const replacesText =
+      useDiagnosisState.getState().isTextOld && selectionStart === selectionEnd && pastedText.trim() !== ''
+    // A very long text is diagnosed without being put into the field.
+    if (!replacesText && pastedText.length <= maxShownChars) return
     event.preventDefault()
-    onDiagnose(value === '' ? pastedText : `${value}\n${pastedText}`)
+    onDiagnose(replacesText || value === '' ? pastedText : `${value}\n${pastedText}`)
   }
   const handleChange = ({ target, nativeEvent }: React.ChangeEvent<HTMLTextAreaElement>): void => {
     if (isPasteOrDrop(nativeEvent)) onDiagnose(target.value)
@@ -57,7 +61,8 @@ export function PasteField(props: PasteFieldProps): React.JSX.Element {
           spellCheck={false}
           rows={rows}
           value={value}
-          onPaste={interceptLongPaste}
+          onPaste={(event) => interceptText(event, event.clipboardData)}
+          onDrop={(event) => interceptText(event, event.dataTransfer)}
           onChange={handleChange}
         />
       )}

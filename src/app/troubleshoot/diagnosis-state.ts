@@ -69,6 +69,8 @@ function toDiagnosisResult(reply: Diagnosis | InputError): DiagnosisResult {
 interface ResultState {
   /** The next command output, while the user types it. */
   readonly typedOutput: string
+  /** The user has come back to the first stage, and has not changed its text since. */
+  readonly isTextOld: boolean
   readonly isDiagnosing: boolean
   readonly inputError: InputError['kind'] | null
   /** The ID of the symptom that the user chose. */
@@ -104,6 +106,7 @@ type StateUpdate = Partial<DiagnosisState>
 
 const emptyResultState: ResultState = {
   typedOutput: '',
+  isTextOld: false,
   isDiagnosing: false,
   inputError: null,
   chosenSymptomId: null,
@@ -181,14 +184,14 @@ export function setTypedDiagnosisText(text: string): void {
   const { stage, isDiagnosing } = getState()
   if (isDiagnosing) cancelDiagnosis()
   const textUpdate: StateUpdate = stage === 'ask' ? { text } : { typedOutput: text }
-  setState({ ...textUpdate, isDiagnosing: false, inputError: null })
+  setState({ ...textUpdate, isTextOld: false, isDiagnosing: false, inputError: null })
 }
 
 /** Diagnoses a text, and shows the result. */
 export function startDiagnosis(text: string): void {
   // A blank text has nothing to diagnose, so it only replaces the content of the text field.
   if (text.trim() === '') return setTypedDiagnosisText(text)
-  const startUpdate: StateUpdate = { isDiagnosing: true, inputError: null }
+  const startUpdate: StateUpdate = { isTextOld: false, isDiagnosing: true, inputError: null }
   // At the stage `ask`, the text field shows `text` at once. At later stages, `text` changes only with the
   // result.
   setState(getState().stage === 'ask' ? { ...startUpdate, text } : startUpdate)
@@ -212,7 +215,7 @@ export function chooseSymptom(symptomId: string): void {
 /** Returns to the first stage, in which the user pastes a text or chooses a symptom. */
 export function returnToInputPage(): void {
   cancelDiagnosis()
-  setState({ ...emptyResultState, stage: 'ask' })
+  setState({ ...emptyResultState, stage: 'ask', isTextOld: true })
 }
 
 // Going through the causes

@@ -312,3 +312,25 @@ test('a forbidden ClusterRole in the trial of the form leads to the setting that
 Error from server (Forbidden): error when creating "STDIN": clusterroles is forbidden: User "dev" cannot create resource "clusterroles" in API group "" at the cluster scope`)
   await waitFor(() => expect(pageText()).toContain('Or do without clusterroles. Set rbac.'))
 })
+
+const full = 'etcdserver: mvcc: database space exceeded'
+
+test.each([
+  { before: 'a click', keys: '', expected: full },
+  { before: 'typing', keys: ' ', expected: `${locked} ${full}` },
+  { before: 'selecting', keys: '', selectionStart: 20, expected: `${locked.slice(0, 20)}${full}` },
+])(
+  'after "Back to the question" and $before, a paste gives $expected',
+  async ({ keys, selectionStart, expected }) => {
+    const { user } = await openBroken()
+    await user.paste(locked)
+    await user.click(await screen.findByRole('button', { name: 'Back to the question' }))
+    const field = await screen.findByRole<HTMLTextAreaElement>('textbox', { name: 'Paste what you see' })
+    await user.click(field)
+    if (keys) await user.keyboard(keys)
+    if (selectionStart) field.setSelectionRange(selectionStart, locked.length)
+    await user.paste(full)
+    await screen.findByRole('button', { name: 'Back to the question' })
+    expect(useDiagnosisState.getState().text).toBe(expected)
+  },
+)
