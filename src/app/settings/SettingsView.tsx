@@ -44,9 +44,10 @@ export default function SettingsView(): React.JSX.Element {
   const viewTitleRef = useRef<HTMLHeadingElement>(null)
   const chartVersion = useWizard((state) => state.catalog.chartVersion)
   const [filterId, setFilterId] = useState<SettingsFilterId>('all')
-  const isSearching = useSearchQuery(({ text }) => text.trim() !== '')
+  // The query stays in its field when Back returns to a setting.
+  const isSearching = useSearchQuery(({ text }) => text.trim() !== '') && selection.kind === 'none'
   useTitleAndFocus(selection, viewTitleRef)
-  const hasDetailPane = !isSearching && selection.kind !== 'none'
+  const hasDetailPane = selection.kind !== 'none'
   const filterControl = <FilterControl filterId={filterId} onChange={setFilterId} />
   return (
     <StepIdContext value="settings">
@@ -144,7 +145,7 @@ function useTitleAndFocus(
   useEffect(() => {
     updateDocumentTitle(selection)
     const requestedTarget = takeFocusRequest()
-    const isTypingSearch = useSearchQuery.getState().text !== ''
+    const isTypingSearch = useSearchQuery.getState().text !== '' && selection.kind === 'none'
     if (isTypingSearch) return
     const isSearchBoxFocused = document.activeElement?.id === 'search'
     const shouldFocusViewTitle = hasJustOpened.current && !isSearchBoxFocused

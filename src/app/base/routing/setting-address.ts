@@ -37,8 +37,12 @@ export function openSettingAndFocus(path: Path, focusTarget: FocusTarget): void 
   if (!isAlreadyOpen) navigate(route)
 }
 
-/** Focuses the search field in the top bar. */
-export const focusSearchField = (): void => document.querySelector<HTMLInputElement>('#search')?.focus()
+/** Focuses the search field in the top bar, so that typing replaces the last query. */
+export function focusSearchField(): void {
+  const field = document.querySelector<HTMLInputElement>('#search')
+  field?.focus()
+  field?.select()
+}
 
 /**
  * Returns the focus target of the last `openSettingAndFocus` call, and clears it. Returns null if the user
