@@ -1,6 +1,7 @@
 import { useEffect, useId, useRef } from 'react'
 import { IconButton } from './Button.tsx'
 import styles from './Dialog.module.css'
+import { ignoreRestOfDoubleClick } from './double-click.ts'
 import { messages } from './messages.ts'
 
 interface DialogProps {
@@ -13,14 +14,21 @@ interface DialogProps {
   readonly children: React.ReactNode
 }
 
-/** A native modal dialog that is open while mounted. Closing it restores the focus. */
+/**
+ * A native modal dialog that is open while mounted. It focuses the element with `data-autofocus`, if there is
+ * one. Closing it restores the focus.
+ */
 export function Dialog({ title, onClose, actions, isWide, children }: DialogProps): React.JSX.Element {
   const dialogRef = useRef<HTMLDialogElement>(null)
   const titleId = useId()
+  const backdropHandlers = useBackdropClick(onClose)
   useEffect(() => {
     const previousFocus = document.activeElement
     dialogRef.current?.showModal()
+    dialogRef.current?.querySelector<HTMLElement>('[data-autofocus]')?.focus()
+    ignoreRestOfDoubleClick()
     return () => {
+      ignoreRestOfDoubleClick()
       if (previousFocus instanceof HTMLElement) previousFocus.focus()
     }
   }, [])
@@ -34,10 +42,7 @@ export function Dialog({ title, onClose, actions, isWide, children }: DialogProp
         event.preventDefault()
         onClose()
       }}
-      onPointerDown={(event) => {
-        // The content covers the dialog, so only a click on the backdrop has the dialog itself as its target.
-        if (event.target === dialogRef.current) onClose()
-      }}
+      {...backdropHandlers}
     >
       <div className={styles['box']}>
         <div className={styles['head']}>
@@ -49,4 +54,22 @@ export function Dialog({ title, onClose, actions, isWide, children }: DialogProp
       </div>
     </dialog>
   )
+}
+
+/** The content covers the dialog, so only an event on the backdrop has the dialog itself as its target. */
+const isOnBackdrop = ({ target, currentTarget }: React.MouseEvent): boolean => target === currentTarget
+
+/**
+ * Waits for the click, because a tap would otherwise end on the page behind the dialog. A drag between the
+ * content and the backdrop fires the same click, and does not count.
+ */
+function useBackdropClick(onBackdropClick: () => void): React.DOMAttributes<HTMLDialogElement> {
+  const hasStayedOutside = useRef(false)
+  return {
+    onPointerDown: (event) => (hasStayedOutside.current = isOnBackdrop(event)),
+    onPointerUp: (event) => (hasStayedOutside.current &&= isOnBackdrop(event)),
+    onClick: (event) => {
+      if (isOnBackdrop(event) && hasStayedOutside.current) onBackdropClick()
+    },
+  }
 }

@@ -2,6 +2,7 @@ import { groupItems } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { StatusText } from '../../ui/Panel.tsx'
 import type { PlacedEffect } from '../../wizard/summary/running-changes.ts'
+import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { formatUpgradeWorkaroundTitle } from '../base/components/FindingCard.tsx'
 import { navigate } from '../base/routing/route.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
@@ -44,7 +45,7 @@ function EffectButtons({ effects }: EffectsProps): React.JSX.Element | null {
         <Button
           key={title}
           size="small"
-          onClick={() => dispatchEdit({ edits: fixes.flatMap(({ edits }) => edits) })}
+          onClick={() => runKeepingFocus(() => dispatchEdit({ edits: fixes.flatMap(({ edits }) => edits) }))}
         >
           {title}
         </Button>

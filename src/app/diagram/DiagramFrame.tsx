@@ -1,6 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import { Button, IconButton, joinClassNames } from '../../ui/Button.tsx'
 import { StatusText } from '../../ui/Panel.tsx'
+import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { handleEditorTextChange } from '../base/state/edit-values.ts'
 import { type FileProblem, useValuesFileProblem } from './file-problem.ts'
@@ -125,7 +126,7 @@ function RepairButtons({ repairedText }: FileProblem): React.JSX.Element {
           {messages.cleanUpCopiedText()}
         </Button>
       )}
-      <Button variant="link" onClick={restoreLastValidFile}>
+      <Button variant="link" onClick={() => runKeepingFocus(restoreLastValidFile)}>
         {messages.restoreValidFile()}
       </Button>
     </>

@@ -1,6 +1,7 @@
 import type { Footprint } from '../../core/index.ts'
 import { DataTable } from '../../ui/DataTable.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
+import { useCloseOnNavigation } from '../base/routing/use-close-on-navigation.ts'
 import { formatShortBytes, formatShortNumber } from './format-footprint.ts'
 import { describeNodeAndZoneNeeds, describeUncountedResources } from './footprint-sentences.ts'
 import styles from './FootprintDialog.module.css'
@@ -24,6 +25,7 @@ interface FootprintDialogProps extends FootprintProps {
 const notesByContainerRole = { main: undefined, init: messages.initContainer, sidecar: messages.sidecar }
 
 export default function FootprintDialog({ footprint, onClose }: FootprintDialogProps): React.JSX.Element {
+  useCloseOnNavigation(onClose)
   return (
     <Dialog title={messages.footprint()} onClose={onClose} isWide>
       <div className={styles['parts']}>

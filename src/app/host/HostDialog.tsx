@@ -103,7 +103,7 @@ function KubectlOutputForm(props: KubectlOutputFormProps): React.JSX.Element {
       </p>
       <textarea
         id={id}
-        ref={markAutofocus}
+        data-autofocus
         aria-describedby={`${id}-help`}
         aria-invalid={errorMessage !== null}
         autoComplete="off"
@@ -170,11 +170,6 @@ function addHostFacts(facts: HostFacts): void {
 /** Checks for an input type such as `insertFromPaste` or `insertFromDrop`. */
 function isPasteOrDrop(event: Event): boolean {
   return 'inputType' in event && String(event.inputType).startsWith('insertFrom')
-}
-
-/** A modal dialog focuses the element with the attribute `autofocus`, which React does not write. */
-function markAutofocus(field: HTMLTextAreaElement | null): void {
-  field?.setAttribute('autofocus', '')
 }
 
 /** Shows only the first lines of a command until the user expands it. */

@@ -2,6 +2,7 @@ import { resolveDeploymentMode, type Finding, type Fix } from '../../core/index.
 import type { TextFix } from '../../core/checks/language/index.ts'
 import type { LanguageService, QuickFix } from '../../editor/language-service.ts'
 import { t } from '../../i18n/index.ts'
+import { ignoreRestOfDoubleClick } from '../../ui/double-click.ts'
 import {
   applyEditorTextToConfig,
   holdBackSyntaxError,
@@ -104,6 +105,7 @@ function buildFindingQuickFix(fix: Fix, isTopRanked: boolean, previewFix: FixPre
     title: shouldPreview ? `${fix.title}…` : fix.title,
     isPreferred: isTopRanked && fix.kind === 'safe',
     run: () => {
+      ignoreRestOfDoubleClick()
       // Write pending keystrokes to the config before the fix changes it.
       applyEditorTextToConfig()
       if (shouldPreview) previewFix(fix)

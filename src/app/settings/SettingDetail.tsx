@@ -15,6 +15,7 @@ import { findTranslatedSettingTitle } from '../../wizard/help/setting-title.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { buildCatalogTree } from '../../wizard/search/catalog-tree.ts'
 import { describeSettingVersions } from '../../wizard/help/describe-setting.ts'
+import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { formatSettingsRoute } from '../base/routing/setting-address.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
@@ -211,7 +212,10 @@ function AbsentSetting({ path }: PathProps): React.JSX.Element {
       {!versionRange && <SimilarSettingHint path={path} catalog={catalog} />}
       <FieldFindings anchors={[path.join('.')]} />
       {isSet && (
-        <Button icon="remove" onClick={() => dispatchEdit({ edits: [{ op: 'unset', path }] })}>
+        <Button
+          icon="remove"
+          onClick={() => runKeepingFocus(() => dispatchEdit({ edits: [{ op: 'unset', path }] }))}
+        >
           {absentSettingMessages.removeFromValues()}
         </Button>
       )}

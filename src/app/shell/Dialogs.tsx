@@ -1,6 +1,7 @@
 import { closeDialog, useDialog } from '../base/state/open-dialog.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import { useCloseOnNavigation } from '../base/routing/use-close-on-navigation.ts'
 import { importScreen } from './lazy-views.ts'
 
 const showNothingWhileLoading = { fallback: null }
@@ -24,6 +25,7 @@ const TeamDialog = createLazyComponent(() => importScreen('teamDialog'), showNot
 /** Shows the dialog that is open, if any. The code of each dialog is loaded on first use. */
 export default function Dialogs(): React.JSX.Element {
   const dialog = useDialog()
+  useCloseOnNavigation(closeDialog, dialog)
   return (
     // If a dialog fails to load, there is no place for an inline error. A notice of the page reports it
     // instead.

@@ -177,13 +177,14 @@ function useDropdownList() {
     const listeners = new AbortController()
     document.addEventListener('keydown', closeIfRequested, { signal: listeners.signal })
     document.addEventListener('click', closeIfRequested, { signal: listeners.signal })
+    window.addEventListener('popstate', closeIfRequested, { signal: listeners.signal })
     return () => listeners.abort()
   }, [isOpen])
   return { navRef, isOpen, toggle: () => setOpen(!isOpen) }
 }
 
-/** Escape and clicks close the list. A click on the toggle button is left to that button's own handler. */
+/** Escape, Back and clicks close the list. A click on the toggle button is left to its own handler. */
 function shouldCloseList(event: Event, toggleButton: HTMLElement | null | undefined): boolean {
   if (event instanceof KeyboardEvent) return event.key === 'Escape'
-  return !toggleButton?.contains(event.target as Node)
+  return event.type === 'popstate' || !toggleButton?.contains(event.target as Node)
 }

@@ -6,6 +6,7 @@ import { StatusText } from '../../../ui/Panel.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { DiffLines } from '../../../ui/DiffLines.tsx'
 import styles from './FixDialog.module.css'
+import { useCloseOnNavigation } from '../routing/use-close-on-navigation.ts'
 import { computeConfigAfterAction } from '../state/dispatch.ts'
 import { getWizardState, deriveConfigView } from '../state/store.ts'
 
@@ -17,6 +18,7 @@ interface FixDialogProps {
 
 /** Previews what a fix changes in the values file. */
 export function FixDialog({ fix, onApply, onClose }: FixDialogProps): React.JSX.Element {
+  useCloseOnNavigation(onClose)
   const valuesYaml = useMemo(() => {
     const before = getWizardState().view.valuesYaml
     const fixedConfig = computeConfigAfterAction({ type: 'fix', patch: fix.patch })

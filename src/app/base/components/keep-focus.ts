@@ -1,3 +1,5 @@
+import { ignoreRestOfDoubleClick } from '../../../ui/double-click.ts'
+
 // Keeps the keyboard focus nearby when an action, such as a fix, removes the button that triggered it.
 
 /** The number of animation frames to wait for the page to show the change. */
@@ -8,11 +10,12 @@ const valueControlSelector = 'input:checked, input:not([type=radio]), select, te
 
 /**
  * Runs an action that may remove the focused button. The focus then moves to the nearest control, or to the
- * heading.
+ * heading, and whatever takes the button's place does not get the rest of a double click.
  */
 export function runKeepingFocus(action: () => void): void {
   const ancestors = listFocusAncestors()
   action()
+  ignoreRestOfDoubleClick()
   requestAnimationFrame(() => restoreLostFocus(ancestors, maxFrames))
 }
 

@@ -9,6 +9,7 @@ import { Button } from '../../../../ui/Button.tsx'
 import { Dialog } from '../../../../ui/Dialog.tsx'
 import { TextInput } from '../../../../ui/Field.tsx'
 import { createSchemaResolver } from '../../form/schema-resolver.ts'
+import { useCloseOnNavigation } from '../../routing/use-close-on-navigation.ts'
 import { dispatchEdit } from '../../state/dispatch.ts'
 import { getWizardState } from '../../state/store.ts'
 import { startCheckingAcceptanceComments } from '../../state/apply-team-file.ts'
@@ -40,6 +41,7 @@ const maxReasonLength = 500
 const formSchema = z.object({ reason: z.string().check(z.regex(/\S/)), until: z.string() })
 
 export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): React.JSX.Element {
+  useCloseOnNavigation(onClose)
   const reasonInputId = useId()
   const endDateInputId = `${reasonInputId}-until`
   const formId = `${reasonInputId}-form`
@@ -66,7 +68,7 @@ export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): R
       <form id={formId} className={styles['form']} onSubmit={(event) => void submit(event)}>
         <p>{messages.introduction()}</p>
         <label htmlFor={reasonInputId}>{messages.reasonLabel()}</label>
-        <TextInput id={reasonInputId} maxLength={maxReasonLength} {...register('reason')} />
+        <TextInput id={reasonInputId} maxLength={maxReasonLength} data-autofocus {...register('reason')} />
         <label htmlFor={endDateInputId}>{messages.endDateLabel()}</label>
         <TextInput id={endDateInputId} type="date" min={getTodayIsoDate()} {...register('until')} />
       </form>
