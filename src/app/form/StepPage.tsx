@@ -2,7 +2,6 @@ import { memo } from 'react'
 import { translate } from '../../i18n/index.ts'
 import { Group } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { StatusRegion } from '../../ui/Text.tsx'
 import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { valueEditingSteps } from '../../wizard/steps/field-index.ts'
 import type { CustomComponentName, FieldGroup, Step } from '../../wizard/form/step.ts'
@@ -21,7 +20,6 @@ import { FailureCards } from './questions/FailureCards.tsx'
 import { scrollAnchoringHandlers } from '../base/components/hold-place.ts'
 import { subtitlesByStepId } from './messages.ts'
 import { NodesRow } from './questions/NodesRow.tsx'
-import { useNewFindingsAnnouncement } from './use-findings-announcement.ts'
 import { FormFieldTable } from './FormFieldTable.tsx'
 import { ComponentTabs } from './ComponentTabs.tsx'
 import { CollapsibleFields, FoldedRows } from './CollapsibleFields.tsx'
@@ -69,13 +67,14 @@ export default function StepPage({ id: stepId }: { readonly id: string }): React
   const headingRef = useStepHeadingRef(stepId)
   if (!step) return null
   return (
-    <div className={styles['page']}>
+    // Without an element around heading and form in the accessibility tree, Orca jumps to each new select.
+    <section className={styles['page']}>
       <h1 ref={headingRef} tabIndex={-1}>
         {title}
       </h1>
       <p className={styles['asks']}>{subtitlesByStepId[stepId]?.()}</p>
       <StepForm step={step} title={title} />
-    </div>
+    </section>
   )
 }
 
@@ -104,7 +103,6 @@ const StepForm = memo(function StepForm({ step, title }: StepFormProps): React.J
           <FieldFindings anchors={[endOfStepAnchor]} />
         </div>
       </form>
-      <FindingAnnouncer key={step.id} stepId={step.id} />
     </StepIdContext>
   )
 })
@@ -184,13 +182,4 @@ function CloudIdentityIfEnabled(): React.JSX.Element {
   const isEnabled = useWizard(({ config, view }) => cloudIdentitySwitch.isActive(config, view))
   // There is no space here for an error message, so a notice of the page reports a failed load.
   return <LazyPart shouldHideInlineError>{isEnabled && <CloudIdentity />}</LazyPart>
-}
-
-/**
- * Announces new findings to screen readers. It is a separate component, so that a finding does not re-render
- * the whole form.
- */
-function FindingAnnouncer({ stepId }: { readonly stepId: string }): React.JSX.Element {
-  const announcement = useNewFindingsAnnouncement(stepId)
-  return <StatusRegion text={announcement} />
 }

@@ -58,7 +58,7 @@ function concernsSetting(finding: Finding, settingPath: string): boolean {
 }
 
 /** Lists the findings that a step shows, each with its anchor. The result is cached. */
-export function listPlacedFindings(state: WizardState, stepId: string): readonly PlacedFinding[] {
+function listPlacedFindings(state: WizardState, stepId: string): readonly PlacedFinding[] {
   const lastPlacementOfStep = lastPlacement?.stepId === stepId ? lastPlacement : undefined
   if (lastPlacementOfStep?.view === state.view) return lastPlacementOfStep.placedFindings
   const focusedAnchor = useLastFocusedField.getState().anchor

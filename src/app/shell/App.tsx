@@ -23,7 +23,7 @@ import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import styles from './App.module.css'
 import { reportFirstPaint } from '../base/loading/first-paint.ts'
 import { messages } from './messages.ts'
-import { Page } from '../base/components/Page.tsx'
+import { Page, PageFooter } from '../base/components/Page.tsx'
 import { PhoneBar, StepFooter } from './StepFooter.tsx'
 import { StepList } from './Steps.tsx'
 import { type Task, TopBar } from './TopBar.tsx'
@@ -150,9 +150,6 @@ function ConfigureLayout({ viewId: viewIdInUrl, lastStepId }: ConfigureViewProps
   const isFormHidden = useIsFormHidden({ isOutputViewSelected: viewId === 'output', isOutputMaximised })
   // The skip link leads to the ID `main`. If the form is hidden, the output gets that ID.
   const formElementId = isFormHidden ? undefined : 'main'
-  // Only the view of all settings gets a placeholder while it loads. Around a prerendered form, a placeholder
-  // would delay hydration, and React would then overwrite what the user has typed.
-  const loadingFallback = viewId === 'settings' && busyPlaceholder
   // After each copy or download, `OnExportContext` warns if a form field has invalid text, which the file
   // lacks.
   return (
@@ -165,9 +162,7 @@ function ConfigureLayout({ viewId: viewIdInUrl, lastStepId }: ConfigureViewProps
       >
         <StepList currentViewId={viewId} />
         <main className={styles['form']} id={formElementId} tabIndex={-1}>
-          <LazyPart key={viewId} loadingFallback={loadingFallback}>
-            <FormColumn viewId={viewId} lastStepId={lastStepId} />
-          </LazyPart>
+          <FormColumn viewId={viewId} lastStepId={lastStepId} />
         </main>
         <OutputColumn layout={outputLayout} isMainRegion={isFormHidden} />
       </div>
@@ -208,13 +203,31 @@ function useIsFormHidden({
 function FormColumn({ viewId: selectedViewId, lastStepId }: ConfigureViewProps): React.JSX.Element {
   // The view `output` has no form of its own, so the form column keeps the last step.
   const viewId = selectedViewId === 'output' ? lastStepId : selectedViewId
-  if (viewId === 'settings') return <LazySettings />
-  const hasFooter = viewId !== 'what-if'
+  // Only the view of all settings gets a placeholder while it loads. Around a prerendered form, a placeholder
+  // would delay hydration, and React would then overwrite what the user has typed.
+  if (viewId === 'settings') {
+    return (
+      <LazyPart loadingFallback={busyPlaceholder}>
+        <LazySettings />
+      </LazyPart>
+    )
+  }
+  // The key opens each view at its top. The footer stays mounted, because Orca misses the new title if the
+  // focused Next vanishes.
   return (
-    <Page footer={hasFooter && <StepFooter viewId={viewId} lastStepId={lastStepId} />}>
-      {recoveryReminder}
-      <FormColumnBody viewId={viewId} />
-    </Page>
+    <>
+      <LazyPart key={selectedViewId}>
+        <Page>
+          {recoveryReminder}
+          <FormColumnBody viewId={viewId} />
+        </Page>
+      </LazyPart>
+      {viewId !== 'what-if' && (
+        <PageFooter>
+          <StepFooter viewId={viewId} lastStepId={lastStepId} />
+        </PageFooter>
+      )}
+    </>
   )
 }
 

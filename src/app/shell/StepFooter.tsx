@@ -1,6 +1,7 @@
 import { ButtonLink } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { StatusText } from '../../ui/Panel.tsx'
+import { LazyPart } from '../base/components/LazyPart.tsx'
 import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useReadiness } from '../base/state/readiness.ts'
@@ -152,8 +153,14 @@ interface PrimaryActionProps {
  */
 function PrimaryAction({ viewId, nextStep }: PrimaryActionProps): React.JSX.Element {
   const userDraft = useReceivedLink()?.userDraftOfSameRelease
-  if (viewId === 'shared' && userDraft) return <SharedLinkActions userDraft={userDraft} />
-  if (!nextStep) return <InstallActions />
+  const draftToKeep = viewId === 'shared' && userDraft
+  if (draftToKeep || !nextStep) {
+    return (
+      <LazyPart key={viewId} shouldHideInlineError>
+        {draftToKeep ? <SharedLinkActions userDraft={draftToKeep} /> : <InstallActions />}
+      </LazyPart>
+    )
+  }
   return (
     <ButtonLink href={`#${nextStep.id}`} variant="primary">
       {messages.nextStep(nextStep.title)}

@@ -106,3 +106,19 @@ test('announces status changes politely, with their reason', async () => {
   })
   await waitFor(() => expect(announcements().join()).toMatch(/It will not start\. .*SQLite/))
 })
+
+test('one live region says a new warning, with its title', async () => {
+  const { user } = await openPage({ at: 'persistence' })
+  await waitFor(() => expect(announcements()).toContain('No warnings'))
+  await user.type(screen.getByRole('combobox', { name: /^Storage class/ }), 'sc1')
+  await waitFor(() => expect(announcements().join()).toMatch(/1 warning\. HDD storage[^.]*\. sc1 uses/))
+  expect(announcements().filter((text) => text?.includes('HDD storage'))).toHaveLength(1)
+})
+
+test('a note is announced if it stands at a field', async () => {
+  await openPage()
+  await waitFor(() => expect(announcements()).toContain('No warnings'))
+  const path = ['controlPlane', 'statefulSet', 'scheduling', 'priorityClassName']
+  dispatchEdit({ edits: [{ op: 'set', path, value: 'system-cluster-critical' }] })
+  await waitFor(() => expect(announcements().join()).toContain('is meant for the host cluster itself'))
+})

@@ -11,7 +11,20 @@ export function Page({ footer, children }: PageProps): React.JSX.Element {
   return (
     <>
       <div className={styles['body']}>{children}</div>
-      {footer && <div className={styles['foot']}>{footer}</div>}
+      {footer && <PageFooter>{footer}</PageFooter>}
     </>
+  )
+}
+
+/**
+ * For a footer that outlasts its page. It is a group, because Orca otherwise replaces a link that vanishes
+ * from it with the new title, and does not say that title.
+ */
+export function PageFooter({ children }: React.PropsWithChildren): React.JSX.Element {
+  return (
+    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
+    <div role="group" className={styles['foot']}>
+      {children}
+    </div>
   )
 }

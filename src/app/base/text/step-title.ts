@@ -26,10 +26,17 @@ export function useStepHeadingRef(
     // On a newly opened page, the title is still the bare product name. The focus stays at the top then.
     const hasNavigated = document.title !== productName && document.title !== documentTitle
     document.title = documentTitle
-    if (hasNavigated) headingRef.current?.focus()
+    if (hasNavigated) focusHeading(headingRef.current)
     return clearStepActivity
   }, [documentTitle])
   return headingRef
+}
+
+function focusHeading(heading: HTMLElement | null): void {
+  // The caret of the old step would land before the heading. Orca follows it silently, and skips the heading.
+  const selection = getSelection()
+  if (heading?.closest('main')?.contains(selection?.anchorNode ?? null)) selection?.removeAllRanges()
+  heading?.focus()
 }
 
 /**
