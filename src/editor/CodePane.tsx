@@ -60,6 +60,8 @@ export interface CodePaneProps {
    */
   readonly autoFoldPattern?: RegExp
   readonly theme: 'light' | 'dark'
+  /** Exposes the lines to a screen reader. */
+  readonly isForReader?: boolean
   readonly lineRequest?: LineRequest | null
   /** The callbacks for edits. Without them, the text is read-only. */
   readonly editCallbacks?: EditorCallbacks | undefined
@@ -87,8 +89,9 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
   )
 }
 
-const buildPlaceKey = ({ label, editCallbacks }: CodePaneProps): string =>
-  `${label} ${Boolean(editCallbacks)}`
+/** A place has folds, which a screen reader must not inherit. */
+const buildPlaceKey = ({ label, editCallbacks, isForReader }: CodePaneProps): string =>
+  `${label} ${Boolean(editCallbacks)} ${Boolean(isForReader)}`
 
 /** Creates the editor in `container`, keeps its text up to date, and reports what the user does in it. */
 function useMonacoEditor(props: CodePaneProps) {
@@ -97,6 +100,7 @@ function useMonacoEditor(props: CodePaneProps) {
   const isUpdating = useRef(false)
   const [editor, setEditor] = useState<Editor | null>(null)
   const canWrite = props.editCallbacks !== undefined
+  const { isForReader = false } = props
   const placeKey = buildPlaceKey(props)
   const handleTyping = useEffectEvent((text: string) => {
     if (!isUpdating.current) props.editCallbacks?.onEdit(restoreFileFormat(text, props.text), true)
@@ -111,7 +115,7 @@ function useMonacoEditor(props: CodePaneProps) {
   // replaces the plain text without an empty frame between them.
   useLayoutEffect(() => {
     if (!container.current) return undefined
-    const newEditor = createEditor(container.current, { label: props.label, canWrite })
+    const newEditor = createEditor(container.current, { label: props.label, canWrite, isForReader })
     restorePlace(newEditor, placeKey)
     bindFindKey(newEditor)
     const model = newEditor.getModel()
@@ -135,7 +139,7 @@ function useMonacoEditor(props: CodePaneProps) {
       model?.dispose()
       newEditor.dispose()
     }
-  }, [props.label, canWrite, placeKey])
+  }, [props.label, canWrite, isForReader, placeKey])
 
   useEffect(() => {
     isUpdating.current = true

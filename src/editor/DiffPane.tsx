@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { t } from '../i18n/index.ts'
-import { bindFindKey, updateModelText, createYamlModel } from './create-editor.ts'
+import { bindFindKey, updateModelText, createYamlModel, nonReaderOptions } from './create-editor.ts'
 import './editor.css'
 import { editorFont, monaco } from './monaco.ts'
 import { stripBomAndCrlf } from './text.ts'
@@ -16,6 +16,7 @@ interface DiffEditorHandle {
 const minSideBySideWidthPx = 760
 
 const diffEditorOptions: monaco.editor.IStandaloneDiffEditorConstructionOptions = {
+  ...nonReaderOptions,
   readOnly: true,
   domReadOnly: true,
   tabFocusMode: true,

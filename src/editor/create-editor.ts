@@ -80,6 +80,15 @@ const yamlEditorOptions: monaco.editor.IStandaloneEditorConstructionOptions = {
   },
 }
 
+/**
+ * Never for everybody, because it changes Find, Compare and Ctrl+Right on Windows. With `editContext`, a late
+ * event on a busy computer would cut the selection to 1,001 characters.
+ */
+const readerOptions = { accessibilitySupport: 'on', editContext: false } as const
+
+/** Monaco passes these options on to every later editor, so they must also be taken back. */
+export const nonReaderOptions = { accessibilitySupport: 'auto', editContext: true } as const
+
 /** Monaco would give a text without line ends those of the system, but our offsets and edits assume LF. */
 export function createYamlModel(text: string): monaco.editor.ITextModel {
   const model = monaco.editor.createModel(text, 'yaml')
@@ -87,15 +96,19 @@ export function createYamlModel(text: string): monaco.editor.ITextModel {
   return model
 }
 
+interface EditorKind {
+  readonly label: string
+  readonly canWrite: boolean
+  readonly isForReader: boolean
+}
+
 /** Creates a YAML editor. Tab leaves it until the user types. */
-export function createEditor(
-  container: HTMLElement,
-  { label, canWrite }: { readonly label: string; readonly canWrite: boolean },
-): Editor {
+export function createEditor(container: HTMLElement, { label, canWrite, isForReader }: EditorKind): Editor {
   const popupLayer = createPopupLayer(container)
   const model = createYamlModel('')
   const editor = monaco.editor.create(container, {
     ...yamlEditorOptions,
+    ...(isForReader ? readerOptions : nonReaderOptions),
     model,
     ariaLabel: formatAccessibleName(label, canWrite),
     readOnly: !canWrite,

@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef } from 'react'
 import { IconButton } from './Button.tsx'
 import styles from './Dialog.module.css'
-import { ignoreRestOfDoubleClick } from './double-click.ts'
+import { ignoreRestOfDoubleClick } from './pointer.ts'
 import { messages } from './messages.ts'
 
 interface DialogProps {

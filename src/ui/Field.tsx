@@ -3,6 +3,7 @@ import styles from './Field.module.css'
 import arrowFrameStyles from './ArrowFrame.module.css'
 import { Icon } from './Icon.tsx'
 import textInputStyles from './TextInput.module.css'
+import { technicalText } from './technical-text.ts'
 
 // The basic inputs of the form, and the element IDs that link an input to its title, help and error for
 // screen readers.
@@ -55,9 +56,7 @@ export function TextInput({ invalid, mono, unit, className, ...rest }: TextInput
   const input = (
     <input
       type="text"
-      autoComplete="off"
-      autoCapitalize="off"
-      spellCheck={false}
+      {...technicalText}
       {...rest}
       aria-invalid={invalid || undefined}
       className={joinClassNames(textInputStyles['input'], mono && textInputStyles['mono'], className)}

@@ -1,6 +1,7 @@
 import { joinClassNames } from './Button.tsx'
 import checkListStyles from './CheckList.module.css'
 import styles from './ListInput.module.css'
+import { technicalText } from './technical-text.ts'
 
 // Three form controls: a list of checkboxes, a switch, and a text area for YAML.
 
@@ -78,9 +79,7 @@ export function YamlInput({ value, errorLine, className, ...rest }: YamlInputPro
         ))}
       </div>
       <textarea
-        autoComplete="off"
-        autoCapitalize="off"
-        spellCheck={false}
+        {...technicalText}
         {...rest}
         value={value}
         rows={rowCount}

@@ -2,6 +2,7 @@ import { joinClassNames } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import { messages } from './messages.ts'
 import styles from './Stepper.module.css'
+import { technicalText } from './technical-text.ts'
 
 interface StepperProps {
   readonly id?: string
@@ -58,7 +59,7 @@ export function Stepper(props: StepperProps): React.JSX.Element {
         id={id}
         role="spinbutton"
         inputMode="numeric"
-        autoComplete="off"
+        {...technicalText}
         aria-label={label}
         aria-valuenow={count ?? undefined}
         aria-invalid={isInvalid || undefined}

@@ -21,6 +21,7 @@ import { ClusterSources } from './ClusterSources.tsx'
 import { useClustersInFilesOrRunning } from './use-cluster-rows.ts'
 import { getTodayIsoDate } from '../base/text/dates.ts'
 import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
+import { technicalText } from '../../ui/technical-text.ts'
 
 // The page that lists the virtual clusters found in the user's files or on the host cluster. It shows what
 // blocks each upgrade, and the next safe step.
@@ -138,8 +139,7 @@ function SearchField({ searchText, onChange }: SearchFieldProps): React.JSX.Elem
         aria-label={messages.findCluster()}
         aria-keyshortcuts="/"
         placeholder={messages.findCluster()}
-        autoComplete="off"
-        spellCheck={false}
+        {...technicalText}
         value={searchText}
         onChange={(event) => onChange(event.target.value)}
         onKeyDown={clearOnEscape}

@@ -19,6 +19,7 @@ import styles from './Differences.module.css'
 import { messages } from './messages.ts'
 import { summariseAndCompareSides, SummaryChanges } from './SummaryChanges.tsx'
 import type { RenderedSides, RenderedSide } from './render-sides.ts'
+import { ReaderModeButton, useReaderMode } from '../base/components/ReaderMode.tsx'
 
 // The tab "Compare" compares two configurations, called sides. It has two bodies: `ManifestsDiff` for the
 // Kubernetes objects, and `ValuesDiff` for the settings.
@@ -199,9 +200,10 @@ interface DiffViewProps {
   readonly texts: TextPair
 }
 
-/** Shows a plain line-by-line diff until the diff editor has loaded. Phones keep the plain one. */
+/** Shows a plain line-by-line diff until the diff editor has loaded. Phones and screen readers keep it. */
 function DiffView({ label, scrollResetKey, texts }: DiffViewProps): React.JSX.Element {
   const theme = useEffectiveTheme()
+  const isForReader = useReaderMode()
   if (texts.before === texts.after) {
     return (
       <div className={styles['same']}>
@@ -216,7 +218,8 @@ function DiffView({ label, scrollResetKey, texts }: DiffViewProps): React.JSX.El
   )
   return (
     <div className={styles['frame']}>
-      {isNarrowScreen() ? (
+      {!isNarrowScreen() && <ReaderModeButton />}
+      {isNarrowScreen() || isForReader ? (
         plainDiff
       ) : (
         <Suspense fallback={plainDiff}>

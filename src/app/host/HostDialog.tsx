@@ -21,6 +21,7 @@ import { type ExpectedKubectlContent, parseHostOutput } from './read-output.ts'
 import { manualFactMessages, hostCheckMessages as messages } from './host-messages.ts'
 import { buildAddHostFactsPatch } from '../../wizard/actions/host-facts-patches.ts'
 import { getPasteControlId } from './changed-values.ts'
+import { technicalText } from '../../ui/technical-text.ts'
 
 // The dialog "Host cluster". It lists what the configuration requires of the host cluster, reads facts from
 // pasted kubectl output, and lets the user enter facts by hand. A second variant reads which virtual clusters
@@ -106,9 +107,7 @@ function KubectlOutputForm(props: KubectlOutputFormProps): React.JSX.Element {
         data-autofocus
         aria-describedby={`${id}-help`}
         aria-invalid={errorMessage !== null}
-        autoComplete="off"
-        autoCapitalize="off"
-        spellCheck={false}
+        {...technicalText}
         rows={3}
         value={outputText}
         onChange={({ target, nativeEvent }) => {

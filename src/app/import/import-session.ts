@@ -42,6 +42,8 @@ interface ParseState {
 /** A text that is being imported. Its values are not in the form yet. */
 interface ImportState extends ImportAnswers, ParseState {
   readonly text: string
+  /** Whether the last change of the text was typed. */
+  readonly isTyped: boolean
   /** The virtual clusters of the last `helm list` that was pasted. */
   readonly helmListReleases: readonly ListedRelease[]
 }
@@ -57,6 +59,7 @@ const emptyParseState: ParseState = { file: null, readError: null, parseFailure:
 /** The text being imported. It is kept while the user looks at other views. */
 export const useImportState = create<ImportState>()(() => ({
   text: '',
+  isTyped: false,
   helmListReleases: [],
   ...noAnswers,
   ...emptyParseState,
@@ -68,15 +71,15 @@ export const forgetImportAnswers = (): void => useImportState.setState(noAnswers
 export const rememberEnteredField = (fieldName: string, text: string): void =>
   useImportState.setState(({ enteredFields }) => ({ enteredFields: { ...enteredFields, [fieldName]: text } }))
 
-function storeText(text: string, file: NamedFile | null = null): void {
+function storeText(text: string, source: Pick<ImportState, 'isTyped' | 'file'>): void {
   if (text.trim() === '') forgetImportAnswers()
   // The text may state its version now. Otherwise, the form asks for the entered one again.
-  useImportState.setState({ text, chartMinor: null, ...emptyParseState, file })
+  useImportState.setState({ text, chartMinor: null, ...emptyParseState, ...source })
 }
 
 /** Replaces the text while the user types, and parses it without opening the release. */
 export function setTypedImportText(text: string): void {
-  storeText(text)
+  storeText(text, { isTyped: true, file: null })
   if (text.trim() !== '') void processInput({ shouldOpen: false })
 }
 
@@ -109,7 +112,7 @@ export function openEditedImportText(givenText: string, file: NamedFile | null =
   const text = givenText.replaceAll(/\r(?!\n)/g, '\n')
   if (file) warnAboutDamagedFiles([file])
   const helmListReleases = parseHelmList(text)
-  storeText(text, file)
+  storeText(text, { isTyped: false, file })
   navigate('open')
   if (helmListReleases.length > 0) {
     // `helm list` only names releases. The text area is emptied, so that the user can paste the values next.

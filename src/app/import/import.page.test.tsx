@@ -1,5 +1,5 @@
 import { screen, waitFor, within } from '@testing-library/react'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
 import { setTypedImportText, useImportState } from './import-session.ts'
@@ -285,4 +285,21 @@ test('the chosen distribution outlasts an edit, unless that states another', asy
   await expectText('Values file of the k0s chart')
   await page.user.paste('\nvcluster:\n  image: rancher/k3s:v1.29.0-k3s1\n')
   expect(await main().findByText(/^Values file of the k3s chart/)).toBeTruthy()
+})
+
+test('announces what was read and that a form follows, but not again at each key', async () => {
+  const page = await openReader()
+  await paste(page, 'helm-get-values.txt')
+  await nameField()
+  const announcement = document.querySelector('main output[aria-live]') as HTMLElement
+  expect(announcement.textContent).toMatch(/\d settings?\. Complete the form below\.$/)
+  const onChange = vi.fn<() => void>()
+  new MutationObserver(onChange).observe(announcement, {
+    childList: true,
+    characterData: true,
+    subtree: true,
+  })
+  await page.user.type(field(), '# mine')
+  await nameField()
+  expect(onChange).not.toHaveBeenCalled()
 })

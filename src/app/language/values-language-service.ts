@@ -2,7 +2,7 @@ import { resolveDeploymentMode, type Finding, type Fix } from '../../core/index.
 import type { TextFix } from '../../core/checks/language/index.ts'
 import type { LanguageService, QuickFix } from '../../editor/language-service.ts'
 import { t } from '../../i18n/index.ts'
-import { ignoreRestOfDoubleClick } from '../../ui/double-click.ts'
+import { ignoreRestOfDoubleClick } from '../../ui/pointer.ts'
 import {
   applyEditorTextToConfig,
   holdBackSyntaxError,

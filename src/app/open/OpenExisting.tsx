@@ -1,8 +1,10 @@
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { ImportFailure } from '../../import/index.ts'
+import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { FileChooser } from '../../ui/FileChooser.tsx'
 import { Panel, StatusText } from '../../ui/Panel.tsx'
+import { StatusRegion } from '../../ui/Text.tsx'
 import { useClusters } from '../base/state/clusters.ts'
 import { openTroubleshootingWithText } from '../base/state/dropped.ts'
 import { useStepHeadingRef } from '../base/text/step-title.ts'
@@ -19,9 +21,10 @@ import { DraftList } from './Drafts.tsx'
 import { HelmCommandsSection } from './HelmCommandsSection.tsx'
 import { messages } from './messages.ts'
 import styles from './OpenExisting.module.css'
-import { ReleaseDetailsForm } from './ReleaseDetailsForm.tsx'
+import { ReleaseDetailsForm, summariseImport } from './ReleaseDetailsForm.tsx'
 import { pasteWithRepairedLineEnds } from '../base/text/damaged-line-ends.ts'
 import { useIsOpeningForRecovery } from '../base/routing/recovery.ts'
+import { technicalText } from '../../ui/technical-text.ts'
 
 // The view "Open existing". The user pastes a text, or chooses files, a folder or a draft. The view then
 // shows why the input cannot be read, or asks for the details that it lacks.
@@ -70,11 +73,23 @@ export default function OpenExisting(): React.JSX.Element {
           </Panel>
         )}
       </div>
+      <ImportAnnouncer />
       {parsedRelease && <ReleaseDetailsForm parsedImport={parsedRelease} />}
       {!parsedRelease && !isReleaseLost && <HelmCommandsSection />}
       <DraftList />
     </div>
   )
+}
+
+/** Tells a screen reader what was read, because the form appears without taking the focus. */
+function ImportAnnouncer(): React.JSX.Element {
+  const { text, isTyped, parseFailure, parsedRelease } = useImportState()
+  const [announcement, setAnnouncement] = useState('')
+  const status = parsedRelease ? t`${summariseImport(parsedRelease.imported)}. Complete the form below.` : ''
+  // Each key discards the result for a moment, which must not repeat the announcement.
+  const isParsingKey = isTyped && text.trim() !== '' && !parsedRelease && !parseFailure
+  if (!isParsingKey && status !== announcement) setAnnouncement(status)
+  return <StatusRegion text={announcement} />
 }
 
 interface ImportTextAreaProps {
@@ -99,9 +114,7 @@ function ImportTextArea({ textAreaRef, text, isInvalid }: ImportTextAreaProps): 
       aria-label={messages.textAreaLabel()}
       aria-invalid={isInvalid ? true : undefined}
       placeholder={messages.textAreaPlaceholder()}
-      autoComplete="off"
-      autoCapitalize="off"
-      spellCheck={false}
+      {...technicalText}
       rows={9}
       value={text}
       onKeyDown={() => (isTypingRef.current = true)}

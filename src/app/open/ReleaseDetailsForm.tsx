@@ -83,7 +83,7 @@ function clearImportText(): void {
  * Returns `team-a runs vCluster 0.36.1` if the text says that much, and otherwise its kind and its number of
  * settings.
  */
-function summariseImport(imported: ImportedRelease): string {
+export function summariseImport(imported: ImportedRelease): string {
   const releaseName = imported.release.name
   const minorInText = findMinorOfExactVersion(imported)
   if (releaseName && minorInText)

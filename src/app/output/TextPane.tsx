@@ -6,14 +6,17 @@ import { keepIndentation } from '../../ui/keep-indentation.ts'
 import { useEffectiveTheme } from '../base/state/preferences.ts'
 import { useWizard } from '../base/state/store.ts'
 import { messages } from './messages.ts'
-import { isNarrowScreen } from '../base/state/output-view.ts'
+import { useIsNarrowScreen } from '../base/state/output-view.ts'
+import { ReaderModeButton, useReaderMode } from '../base/components/ReaderMode.tsx'
+import { isTouchScreen } from '../../ui/pointer.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { FoldedText } from './FoldedText.tsx'
 import styles from './TextPane.module.css'
 import { restoreFileFormat, stripBomAndCrlf } from '../../editor/text.ts'
+import { technicalText } from '../../ui/technical-text.ts'
 
 // Shows a file in the output pane. It appears as plain text at once, and is replaced by the code editor once
-// that has loaded. Phones never load the editor.
+// that has loaded. Phones never load the editor, and neither does a tablet that was upright.
 
 interface TextPaneProps extends Omit<CodePaneProps, 'theme' | 'problemMarkers' | 'languageService'> {
   /** Replaces the basic code editor, for example by one with completion. Pass a lazily loaded component. */
@@ -47,31 +50,60 @@ export function TextPane({
   editor: CodeEditor = BasicCodeEditor,
   ...paneProps
 }: TextPaneProps): React.JSX.Element {
-  const shouldLoadEditor = useShouldLoadEditor()
+  const prefersPlainText = usePrefersPlainText()
+  const shouldLoadEditor = useShouldLoadEditor(prefersPlainText)
+  // Once it was offered, Edit stays until the editor has loaded.
+  const [isEditOffered, setEditOffered] = useState(false)
+  if (prefersPlainText && !isEditOffered) setEditOffered(true)
+  const [isEditing, setEditing] = useState(false)
+  const showsEditor = shouldLoadEditor && !isEditing
+  const isForReader = useReaderMode()
+  // A screen reader would skip folded lines without a word.
+  const { autoFoldPattern: _, ...unfoldedProps } = paneProps
+  const textProps = isForReader ? unfoldedProps : paneProps
   const theme = useEffectiveTheme()
   const { label, text, editCallbacks } = paneProps
-  const readOnlyView = <FoldedText {...paneProps} />
+  const readOnlyView = <FoldedText {...textProps} />
   // This view is for phones, and for an editor that has failed to load. Without `editCallbacks`, the file is
   // read-only.
   const viewWithoutEditor = editCallbacks ? (
-    <EditOnDemand label={label} text={text} onEdit={editCallbacks.onEdit}>
+    <EditOnDemand
+      label={label}
+      text={text}
+      onEdit={editCallbacks.onEdit}
+      isEditing={isEditing}
+      onEditingChange={setEditing}
+    >
       {readOnlyView}
     </EditOnDemand>
   ) : (
     readOnlyView
   )
-  const viewUntilEditorLoads = isNarrowScreen() ? viewWithoutEditor : readOnlyView
+  const viewUntilEditorLoads = isEditOffered ? viewWithoutEditor : readOnlyView
   return (
     <div className={styles['pane']}>
+      {showsEditor && <ReaderModeButton />}
       <LazyPart
         shouldHideInlineError
         loadingFallback={viewUntilEditorLoads}
         errorFallback={viewWithoutEditor}
       >
-        {shouldLoadEditor ? <CodeEditor {...paneProps} theme={theme} /> : <KeepFallback />}
+        {showsEditor ? (
+          <CodeEditor key={String(isForReader)} {...textProps} theme={theme} isForReader={isForReader} />
+        ) : (
+          <KeepFallback />
+        )}
       </LazyPart>
     </div>
   )
+}
+
+/** Set once a narrow screen has shown a file without the editor. */
+let hasShownNarrowText = false
+
+/** True on a narrow screen. A phone or tablet that is turned keeps the text that it has edited by touch. */
+export function usePrefersPlainText(): boolean {
+  return useIsNarrowScreen() || (hasShownNarrowText && isTouchScreen())
 }
 
 /** From then on, a tab opens with its editor, instead of showing plain text at another place first. */
@@ -79,13 +111,17 @@ let hasLoadingBegun = false
 
 /**
  * Becomes true when the rules have loaded and the browser is idle, because loading the editor earlier would
- * delay the findings. Both waits have a time limit. On a narrow screen, it stays false.
+ * delay the findings. Both waits have a time limit. It waits for as long as plain text is preferred.
  */
-function useShouldLoadEditor(): boolean {
-  const [shouldLoad, setShouldLoad] = useState(() => hasLoadingBegun && !isNarrowScreen())
+function useShouldLoadEditor(prefersPlainText: boolean): boolean {
+  const [shouldLoad, setShouldLoad] = useState(() => hasLoadingBegun && !prefersPlainText)
   const areRulesLoaded = useWizard((state) => state.areOutputsReady)
   useEffect(() => {
-    if (isNarrowScreen()) return undefined
+    if (shouldLoad) return undefined
+    if (prefersPlainText) {
+      hasShownNarrowText = true
+      return undefined
+    }
     const loadWhenIdle = (): void =>
       runWhenIdle(() => {
         hasLoadingBegun = true
@@ -93,7 +129,7 @@ function useShouldLoadEditor(): boolean {
       })
     const timer = setTimeout(loadWhenIdle, areRulesLoaded ? 0 : maxRulesWaitMs)
     return () => clearTimeout(timer)
-  }, [areRulesLoaded])
+  }, [areRulesLoaded, prefersPlainText, shouldLoad])
   return shouldLoad
 }
 
@@ -103,17 +139,23 @@ function runWhenIdle(callback: () => void): void {
   else setTimeout(callback, idleFallbackMs)
 }
 
+interface EditOnDemandProps extends React.PropsWithChildren<TextAreaProps> {
+  readonly isEditing: boolean
+  readonly onEditingChange: (isEditing: boolean) => void
+}
+
 /** Shows its read-only children with an Edit button, which replaces them by a text area. */
 function EditOnDemand({
   children,
+  isEditing,
+  onEditingChange,
   ...textAreaProps
-}: React.PropsWithChildren<TextAreaProps>): React.JSX.Element {
-  const [isEditing, setEditing] = useState(false)
+}: EditOnDemandProps): React.JSX.Element {
   return (
     <div className={styles['rows']}>
       <div className={styles['pane']}>{isEditing ? <FocusedTextArea {...textAreaProps} /> : children}</div>
       <div className={styles['switch']}>
-        <Button onClick={() => setEditing(!isEditing)}>
+        <Button onClick={() => onEditingChange(!isEditing)}>
           {isEditing ? messages.done() : messages.edit()}
         </Button>
       </div>
@@ -132,9 +174,7 @@ function FocusedTextArea({ label, text, onEdit }: TextAreaProps): React.JSX.Elem
       aria-label={label}
       value={stripBomAndCrlf(text)}
       wrap="off"
-      autoComplete="off"
-      autoCapitalize="off"
-      spellCheck={false}
+      {...technicalText}
       onChange={(event) => onEdit(restoreFileFormat(event.target.value, text))}
       onKeyDown={keepIndentation}
     />

@@ -4,7 +4,6 @@ import { loadEditor } from '../../editor/load-editor.ts'
 import { stripBomAndCrlf } from '../../editor/text.ts'
 import { Kbd, RichText } from '../../ui/Text.tsx'
 import { handleEditorTextChange, applyEditorTextToConfig, getEditorText } from '../base/state/edit-values.ts'
-import { useIsNarrowScreen } from '../base/state/output-view.ts'
 import { type FindingMarker, locateFindingsInText } from '../base/routing/place-finding.ts'
 import { redo, undo } from '../base/state/dispatch.ts'
 import { getWizardState, useValuesText, useWizard, selectValuesText } from '../base/state/store.ts'
@@ -14,7 +13,7 @@ import { generatedManifestPattern } from './generated-manifest-pattern.ts'
 import { messages } from './messages.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
-import { TextPane } from './TextPane.tsx'
+import { TextPane, usePrefersPlainText } from './TextPane.tsx'
 import styles from './ValuesPane.module.css'
 import { listFleetNames, useShownMemberState, useShownMemberName } from '../base/state/shown-cluster.ts'
 import { FleetMemberSelect } from '../base/components/ClusterChoice.tsx'
@@ -113,10 +112,10 @@ function EditableValues(): React.JSX.Element {
 
 /**
  * Phones show plain text instead of the code editor, so this hook finds the errors and warnings to underline
- * in it. On wider screens it returns nothing, because the code editor does that itself.
+ * in it. Elsewhere it returns nothing, because the code editor does that itself.
  */
 function useFindingMarkersOnPhone(text: string): readonly FindingMarker[] {
-  const isPhone = useIsNarrowScreen()
+  const isPhone = usePrefersPlainText()
   const findings = useWizard(({ config, view }) => {
     const isTextParsable = config.invalidText === null
     return isPhone && isTextParsable ? view.findings : null

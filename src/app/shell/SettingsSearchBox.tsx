@@ -9,6 +9,7 @@ import {
 import { messages } from './messages.ts'
 import styles from './TopBar.module.css'
 import { retryUntilRendered } from '../base/loading/when-rendered.ts'
+import { technicalText } from '../../ui/technical-text.ts'
 
 // The field in the top bar that searches all settings. Another component shows the results in place of the
 // form, in the element `#search-results`.
@@ -48,8 +49,7 @@ export function SettingsSearchBox(): React.JSX.Element {
         aria-autocomplete="list"
         aria-activedescendant={hasQuery ? `search-result-${selectedIndex}` : undefined}
         aria-keyshortcuts="/"
-        autoComplete="off"
-        spellCheck={false}
+        {...technicalText}
         placeholder={messages.search()}
         maxLength={maxQueryLength}
         value={text}

@@ -5,6 +5,7 @@ import { StatusText } from '../../ui/Panel.tsx'
 import { diagnoseFile, useDiagnosisState, setTypedDiagnosisText } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 import styles from './PasteField.module.css'
+import { technicalText } from '../../ui/technical-text.ts'
 
 // The field on the Troubleshoot page that takes an error message, command output or a file.
 
@@ -56,9 +57,7 @@ export function PasteField(props: PasteFieldProps): React.JSX.Element {
           aria-label={label}
           aria-describedby={describedBy}
           placeholder={placeholder}
-          autoComplete="off"
-          autoCapitalize="off"
-          spellCheck={false}
+          {...technicalText}
           rows={rows}
           value={value}
           onPaste={(event) => interceptText(event, event.clipboardData)}

@@ -1,4 +1,4 @@
-import { ignoreRestOfDoubleClick } from '../../../ui/double-click.ts'
+import { ignoreRestOfDoubleClick, wasLastGestureTouch } from '../../../ui/pointer.ts'
 
 // Keeps the keyboard focus nearby when an action, such as a fix, removes the button that triggered it.
 
@@ -34,7 +34,10 @@ function listFocusAncestors(): readonly Element[] {
 function restoreLostFocus(ancestors: readonly Element[], framesLeft: number): void {
   const isFocusLost = document.activeElement === null || document.activeElement === document.body
   if (isFocusLost) {
-    const target = findNearestControl(ancestors) ?? document.querySelector<HTMLElement>('main h1')
+    const control = findNearestControl(ancestors)
+    // After a tap, a focused field would raise the keyboard or a picker.
+    const nearest = control && wasLastGestureTouch() ? makeRowFocusable(control) : control
+    const target = nearest ?? document.querySelector<HTMLElement>('main h1')
     target?.focus({ preventScroll: true })
   } else if (framesLeft > 0) {
     requestAnimationFrame(() => restoreLostFocus(ancestors, framesLeft - 1))
@@ -46,4 +49,12 @@ function findNearestControl(ancestors: readonly Element[]): HTMLElement | undefi
     .filter((ancestor) => ancestor.isConnected)
     .map((ancestor) => ancestor.querySelector<HTMLElement>(valueControlSelector))
     .find((control) => control !== null)
+}
+
+/** Returns the row of a control, which is focusable only until it is left. */
+function makeRowFocusable(control: HTMLElement): HTMLElement | null {
+  const row = control.closest<HTMLElement>('[data-path]') ?? control.parentElement
+  row?.setAttribute('tabindex', '-1')
+  row?.addEventListener('blur', () => row.removeAttribute('tabindex'), { once: true })
+  return row
 }

@@ -17,6 +17,7 @@ import { scrollAnchoringHandlers } from '../../base/components/hold-place.ts'
 import { HideLicenceTagsContext, LicenceTag, describeTier } from './LicenceTag.tsx'
 import { type FieldCell, FieldLayoutContext } from './field-layout.ts'
 import { Prose } from '../../../ui/Prose.tsx'
+import { isTouchScreen } from '../../../ui/pointer.ts'
 
 // The frame around every form control: its label, help, licence tag and feedback. The feedback is the
 // control's error, its findings and its requirements for the host cluster.
@@ -60,8 +61,10 @@ export interface FieldFrameProps {
   readonly isFullWidth?: boolean | undefined
   /** A text area has no room under a column heading, so it goes below the row. */
   readonly isTextArea?: boolean | undefined
-  /** Up to two icon buttons, shown while the field has the focus. */
-  readonly actionButtons?: React.ReactNode
+  /** Shown while the field has the focus, and always on a touch screen, where a tap would flip a switch. */
+  readonly helpButton?: React.ReactNode
+  /** Shown while the field has the focus. */
+  readonly resetButton?: React.ReactNode
   /** Called when the user presses F1. */
   readonly onHelp?: () => void
   /** Shown between the error and the findings. */
@@ -137,14 +140,20 @@ function RowLayout({
   const { note } = use(FieldLayoutContext)
   const isAllSettingsView = useIsAllSettingsView()
   // In the view of all settings, the buttons are always shown, beside the setting's path. In the form, they
-  // are shown only while the field has the focus.
-  const actionButtons = <ActionButtons>{field.actionButtons}</ActionButtons>
+  // are beside its title.
+  const hasAllButtons = hasFocus || isAllSettingsView
+  const actionButtons = (hasAllButtons || isTouchScreen()) && (
+    <ActionButtons>
+      {field.helpButton}
+      {hasAllButtons && field.resetButton}
+    </ActionButtons>
+  )
   return (
     <LabelledRow
       {...containerProps}
       title={field.title}
       badge={licenceTier && <FieldLicenceTag id={ids.licence} tier={licenceTier} />}
-      actions={hasFocus && !isAllSettingsView && actionButtons}
+      actions={!isAllSettingsView && actionButtons}
       titleId={ids.title}
       htmlFor={field.hasSeveralInputs ? undefined : field.id}
       note={buildRowHelp(field, licenceTier, note)}
@@ -259,7 +268,7 @@ function renderInHelpLine(cell: FieldCell, field: FieldFrameProps): React.ReactN
   return createPortal(
     <>
       <Prose text={field.help} />
-      <ActionButtons>{field.actionButtons}</ActionButtons>
+      <ActionButtons>{field.resetButton}</ActionButtons>
     </>,
     helpLine,
   )

@@ -1,4 +1,4 @@
-import { use, useState } from 'react'
+import { useState } from 'react'
 import {
   getAtPath,
   findProFeatureOfSetting,
@@ -21,7 +21,6 @@ import { buildSettingFieldName } from './setting-field.ts'
 import { isEntryChanged } from '../shown.ts'
 import styles from './ValueField.module.css'
 import { createLazyComponent } from '../../base/loading/lazy-component.tsx'
-import { FieldLayoutContext } from './field-layout.ts'
 import type { FormState } from '../../../wizard/form/step.ts'
 
 // Wraps the control of one chart setting in a `FieldFrame`, and adds a reset button and the long help. A
@@ -53,7 +52,6 @@ export function SettingFrame({
   onReset,
   ...forwardedProps
 }: SettingFrameProps): React.JSX.Element {
-  const isInTableCell = use(FieldLayoutContext).tableCell !== null
   const [isLongHelpOpen, setLongHelpOpen] = useState(false)
   const status = useDeepEqualSelector((state) => readFieldStatus({ entry, setting }, state))
   const valueNote = useWizard((state) => entry.describeValue?.(state))
@@ -72,13 +70,11 @@ export function SettingFrame({
       hostRequirements={status.hostRequirements}
       valueNote={valueNote}
       onHelp={toggleLongHelp}
-      actionButtons={
-        <>
-          {!isInTableCell && (
-            <LongHelpButton fieldTitle={entry.title} isOpen={isLongHelpOpen} onClick={toggleLongHelp} />
-          )}
-          {hasSomethingToReset && <SettingResetButton entry={entry} setting={setting} onReset={onReset} />}
-        </>
+      helpButton={
+        <LongHelpButton fieldTitle={entry.title} isOpen={isLongHelpOpen} onClick={toggleLongHelp} />
+      }
+      resetButton={
+        hasSomethingToReset && <SettingResetButton entry={entry} setting={setting} onReset={onReset} />
       }
       contentBelow={
         isLongHelpOpen && (

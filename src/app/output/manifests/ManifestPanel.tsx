@@ -3,6 +3,7 @@ import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import styles from './OriginPanel.module.css'
 import { useRenderingWarning } from './RenderingNotes.tsx'
+import { useReaderMode } from '../../base/components/ReaderMode.tsx'
 
 interface ManifestPanelProps {
   /** The origin of the current line. */
@@ -17,9 +18,11 @@ interface ManifestPanelProps {
 export function ManifestPanel({ children, footer }: ManifestPanelProps): React.JSX.Element {
   const [isExpanded, setExpanded] = useState(false)
   const warning = useRenderingWarning()
+  // It would interrupt each line that is read.
+  const liveness = useReaderMode() ? 'off' : 'polite'
   return (
     <div className={styles['frame']} data-expanded={isExpanded}>
-      <section className={styles['panel']} aria-label={t`Where this line comes from`} aria-live="polite">
+      <section className={styles['panel']} aria-label={t`Where this line comes from`} aria-live={liveness}>
         {children}
       </section>
       <Button

@@ -68,7 +68,13 @@ export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): R
       <form id={formId} className={styles['form']} onSubmit={(event) => void submit(event)}>
         <p>{messages.introduction()}</p>
         <label htmlFor={reasonInputId}>{messages.reasonLabel()}</label>
-        <TextInput id={reasonInputId} maxLength={maxReasonLength} data-autofocus {...register('reason')} />
+        <TextInput
+          id={reasonInputId}
+          maxLength={maxReasonLength}
+          autoCorrect="on"
+          data-autofocus
+          {...register('reason')}
+        />
         <label htmlFor={endDateInputId}>{messages.endDateLabel()}</label>
         <TextInput id={endDateInputId} type="date" min={getTodayIsoDate()} {...register('until')} />
       </form>
