@@ -161,7 +161,7 @@ function ConfigureLayout({ viewId: viewIdInUrl, lastStepId }: ConfigureViewProps
         data-wide={isOutputMaximised}
       >
         <StepList currentViewId={viewId} />
-        <main className={styles['form']} id={formElementId} tabIndex={-1}>
+        <main className={styles['form']} id={formElementId} tabIndex={-1} data-last-step={lastStepId}>
           <FormColumn viewId={viewId} lastStepId={lastStepId} />
         </main>
         <OutputColumn layout={outputLayout} isMainRegion={isFormHidden} />

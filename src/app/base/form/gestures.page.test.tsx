@@ -120,6 +120,15 @@ test('outside a text box, the keys reach every step', async () => {
   expect(values()).toContain('80Gi')
 })
 
+test('the step beside the view of the output is still that step', async () => {
+  const { user, values } = await openWithSize()
+  await act(async () => navigate('output'))
+  await waitFor(() => expect(document.querySelector('[data-shown="output"]')).not.toBeNull())
+  await user.click(await findSize())
+  press('z')
+  expect(values()).not.toContain('80Gi')
+})
+
 test('each of all settings has its own changes', async () => {
   const { user, values } = await openWithSize(() => openPage({ at: `settings/${claim}.size` }))
   act(() => navigate('settings/networking.advanced.clusterDomain'))

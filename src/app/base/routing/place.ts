@@ -13,5 +13,7 @@ export function readPlace(): string {
   if (dialogName && (dialogName !== 'share' || focused?.closest('dialog'))) return `dialog ${dialogName}`
   if (focused?.closest('[data-values-editor]')) return 'editor'
   const view = readValidView(allStepIds)
+  // A window that was widened shows the last step beside the output.
+  if (view === 'output') return document.querySelector('main')?.dataset['lastStep'] ?? view
   return view === 'settings' ? readCurrentRoute() : view
 }
