@@ -128,9 +128,13 @@ test('a search adds one entry to the history, and the next replaces its query', 
   }
   await page.goBack()
   await expect(wizard.input(`${etcdClaim}.size`)).toBeVisible()
+  await expect(search).toHaveValue('')
+  await search.fill('storage')
   await wizard.step('Distro')
   await page.keyboard.type('/replicas')
   await expect(search).toHaveValue('replicas')
+  await page.keyboard.press('Escape')
+  await expect(wizard.heading).toHaveText('Distro')
 })
 
 test.describe('on a phone', () => {

@@ -7,6 +7,7 @@ import { StepIdContext } from '../form/fields/FieldFindings.tsx'
 import { Page } from '../base/components/Page.tsx'
 import { useWizard } from '../base/state/store.ts'
 import {
+  clearSearch,
   type FocusTarget,
   subscribeToFocusRequests,
   takeFocusRequest,
@@ -44,7 +45,6 @@ export default function SettingsView(): React.JSX.Element {
   const viewTitleRef = useRef<HTMLHeadingElement>(null)
   const chartVersion = useWizard((state) => state.catalog.chartVersion)
   const [filterId, setFilterId] = useState<SettingsFilterId>('all')
-  // The query stays in its field when Back returns to a setting.
   const isSearching = useSearchQuery(({ text }) => text.trim() !== '') && selection.kind === 'none'
   useTitleAndFocus(selection, viewTitleRef)
   const hasDetailPane = selection.kind !== 'none'
@@ -145,7 +145,9 @@ function useTitleAndFocus(
   useEffect(() => {
     updateDocumentTitle(selection)
     const requestedTarget = takeFocusRequest()
-    const isTypingSearch = useSearchQuery.getState().text !== '' && selection.kind === 'none'
+    // Back from the results may return to a setting.
+    if (selection.kind !== 'none') clearSearch()
+    const isTypingSearch = useSearchQuery.getState().text !== ''
     if (isTypingSearch) return
     const isSearchBoxFocused = document.activeElement?.id === 'search'
     const shouldFocusViewTitle = hasJustOpened.current && !isSearchBoxFocused

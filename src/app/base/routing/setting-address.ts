@@ -88,9 +88,8 @@ export function showSearchResults(text: string): void {
 /** A new search returns to the current route. One that is under way keeps the route from which it began. */
 function chooseReturnRoute(): string {
   const previousQuery = useSearchQuery.getState()
-  // After the user has deleted the text, the search is still under way while its results are on screen.
-  const isSearchUnderWay = previousQuery.text !== '' || isShowingResults(previousQuery)
-  if (isSearchUnderWay) return previousQuery.returnRoute
+  // The text does not tell: the user may have deleted it, or left it in the field and gone to a step.
+  if (isShowingResults(previousQuery)) return previousQuery.returnRoute
   return readCurrentRoute() || 'start'
 }
 
