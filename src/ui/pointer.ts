@@ -23,6 +23,12 @@ export function ignoreRestOfDoubleClick(): void {
   setListening(true)
 }
 
+/** Returns the click handler for a button that changes the layout, as a fix does. */
+export const actOnce = (action: () => void) => (): void => {
+  ignoreRestOfDoubleClick()
+  action()
+}
+
 function setListening(isListening: boolean): void {
   // A field takes the focus, and a select opens, at `mousedown`.
   for (const type of ['mousedown', 'click', 'dblclick'] as const)

@@ -1,8 +1,8 @@
 import { groupItems } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { StatusText } from '../../ui/Panel.tsx'
+import { actOnce } from '../../ui/pointer.ts'
 import type { PlacedEffect } from '../../wizard/summary/running-changes.ts'
-import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { formatUpgradeWorkaroundTitle } from '../base/components/FindingCard.tsx'
 import { navigate } from '../base/routing/route.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
@@ -45,7 +45,7 @@ function EffectButtons({ effects }: EffectsProps): React.JSX.Element | null {
         <Button
           key={title}
           size="small"
-          onClick={() => runKeepingFocus(() => dispatchEdit({ edits: fixes.flatMap(({ edits }) => edits) }))}
+          onClick={actOnce(() => dispatchEdit({ edits: fixes.flatMap(({ edits }) => edits) }))}
         >
           {title}
         </Button>

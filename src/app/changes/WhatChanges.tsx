@@ -13,9 +13,9 @@ import { findInstallerHeadline, type InstallerReport } from '../../repositories/
 import { Button } from '../../ui/Button.tsx'
 import { Fold, Group } from '../../ui/Group.tsx'
 import { Panel, PanelRow, type Tone, StatusText } from '../../ui/Panel.tsx'
+import { actOnce } from '../../ui/pointer.ts'
 import { findTitledSetting, nameSetting } from '../../wizard/help/setting-name.ts'
 import { hasChanges, type RunningChanges } from '../../wizard/summary/running-changes.ts'
-import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { goToSettingField } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openOutputTab } from '../base/state/output-view.ts'
@@ -133,10 +133,7 @@ function ChangedDefaults({ analysis }: { readonly analysis: ChangeAnalysis }): R
       >
         {keepOldValueFix && (
           <div className={styles['actions']}>
-            <Button
-              size="small"
-              onClick={() => runKeepingFocus(() => dispatchEdit({ edits: keepOldValueFix.edits }))}
-            >
+            <Button size="small" onClick={actOnce(() => dispatchEdit({ edits: keepOldValueFix.edits }))}>
               {keepOldValueFix.title}
             </Button>
           </div>

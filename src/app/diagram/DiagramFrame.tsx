@@ -1,7 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { Button, IconButton, joinClassNames } from '../../ui/Button.tsx'
 import { StatusText } from '../../ui/Panel.tsx'
-import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { handleEditorTextChange } from '../base/state/edit-values.ts'
 import { type FileProblem, useValuesFileProblem } from './file-problem.ts'
@@ -11,6 +10,7 @@ import { setPictureFolded, useIsPictureFolded } from './picture-fold.ts'
 import styles from './Picture.module.css'
 import { revealInValuesFile } from '../base/routing/reveal-in-output.ts'
 import { Prose } from '../../ui/Prose.tsx'
+import { actOnce } from '../../ui/pointer.ts'
 
 // The frame around the diagram of the virtual cluster, in which the user can click a node to simulate its
 // failure. The frame has a fixed height, a headline above and one line below. A problem of the values file
@@ -122,11 +122,11 @@ function RepairButtons({ repairedText }: FileProblem): React.JSX.Element {
       {repairedText === undefined ? (
         <span>{messages.showsLastWorkingFile()}</span>
       ) : (
-        <Button variant="link" onClick={() => handleEditorTextChange(repairedText)}>
+        <Button variant="link" onClick={actOnce(() => handleEditorTextChange(repairedText))}>
           {messages.cleanUpCopiedText()}
         </Button>
       )}
-      <Button variant="link" onClick={() => runKeepingFocus(restoreLastValidFile)}>
+      <Button variant="link" onClick={actOnce(restoreLastValidFile)}>
         {messages.restoreValidFile()}
       </Button>
     </>

@@ -16,8 +16,8 @@ import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { Icon } from '../../ui/Icon.tsx'
+import { actOnce } from '../../ui/pointer.ts'
 import { deadMemberSwitch } from '../../wizard/steps/high-availability/dead-member.ts'
-import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { goToSettingField } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
@@ -201,7 +201,7 @@ export function SpreadRuleAdvice(): React.JSX.Element | null {
       {isNodeReallyDown ? (
         <span>{messages.addSpreadRuleLater()}</span>
       ) : (
-        <Button variant="link" onClick={() => runKeepingFocus(addSpreadRule)}>
+        <Button variant="link" onClick={actOnce(addSpreadRule)}>
           {messages.addSpreadRule()}
         </Button>
       )}

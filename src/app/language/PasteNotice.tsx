@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
+import { ignoreRestOfDoubleClick } from '../../ui/pointer.ts'
 import { useWizard } from '../base/state/store.ts'
 import {
   choosePlace,
@@ -33,6 +34,7 @@ export default function PasteNotice(): React.JSX.Element {
     if (paste) notice.current?.scrollIntoView({ block: 'nearest' })
   }, [paste])
   const takeBack = (action: typeof undoPaste): void => {
+    ignoreRestOfDoubleClick()
     if (paste) action(paste)
     // The button disappears, and the focus with it.
     document.querySelector<HTMLElement>('[data-values-editor] [aria-label^="values.yaml"]')?.focus()

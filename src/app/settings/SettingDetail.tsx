@@ -10,12 +10,12 @@ import {
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { PathCode, RichText } from '../../ui/Text.tsx'
+import { actOnce } from '../../ui/pointer.ts'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { findTranslatedSettingTitle } from '../../wizard/help/setting-title.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { buildCatalogTree } from '../../wizard/search/catalog-tree.ts'
 import { describeSettingVersions } from '../../wizard/help/describe-setting.ts'
-import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { formatSettingsRoute } from '../base/routing/setting-address.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
@@ -212,10 +212,7 @@ function AbsentSetting({ path }: PathProps): React.JSX.Element {
       {!versionRange && <SimilarSettingHint path={path} catalog={catalog} />}
       <FieldFindings anchors={[path.join('.')]} />
       {isSet && (
-        <Button
-          icon="remove"
-          onClick={() => runKeepingFocus(() => dispatchEdit({ edits: [{ op: 'unset', path }] }))}
-        >
+        <Button icon="remove" onClick={actOnce(() => dispatchEdit({ edits: [{ op: 'unset', path }] }))}>
           {absentSettingMessages.removeFromValues()}
         </Button>
       )}

@@ -3,7 +3,7 @@ import { type Severity, type Finding, type Fix, formatPath } from '../../../core
 import type { UpgradeWorkaround } from '../../../core/cluster/changes/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { Button, joinClassNames } from '../../../ui/Button.tsx'
-import { ignoreRestOfDoubleClick } from '../../../ui/pointer.ts'
+import { actOnce } from '../../../ui/pointer.ts'
 import { messages, severityNames } from '../../../ui/messages.ts'
 import { Icon } from '../../../ui/Icon.tsx'
 import { FactSources, Tag, VisuallyHidden } from '../../../ui/Text.tsx'
@@ -64,10 +64,7 @@ const renderButtons = (actions: readonly FindingAction[], variant: 'plain' | 'qu
       size="small"
       variant={variant}
       aria-label={shortTitle ? title : undefined}
-      onClick={() => {
-        ignoreRestOfDoubleClick()
-        onClick()
-      }}
+      onClick={actOnce(onClick)}
     >
       <Prose text={shortTitle || title} />
     </Button>

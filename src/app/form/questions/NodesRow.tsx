@@ -11,7 +11,7 @@ import { Button } from '../../../ui/Button.tsx'
 import { LabelledRow } from '../../../ui/Group.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { Panel } from '../../../ui/Panel.tsx'
-import { runKeepingFocus } from '../../base/components/keep-focus.ts'
+import { actOnce } from '../../../ui/pointer.ts'
 import { dispatchEdit } from '../../base/state/dispatch.ts'
 import { openDialog } from '../../base/state/open-dialog.ts'
 import { useDeepEqualSelector, type WizardState } from '../../base/state/store.ts'
@@ -130,11 +130,11 @@ function ShortageQuestion({ shortage, neededNodeCount }: SolvableShortage): Reac
         {describeMissingNodes(shortage)} <small>{messages.installWouldAddNodes(missingNodeCount)}</small>
       </output>
       <span className={styles['ways']}>
-        <Button size="small" onClick={() => runKeepingFocus(decideToAddNodes)}>
+        <Button size="small" onClick={actOnce(decideToAddNodes)}>
           {messages.addNodesButton(missingNodeCount)}
         </Button>
         {canApiStart && (
-          <Button size="small" onClick={() => runKeepingFocus(decideToStartWithFewer)}>
+          <Button size="small" onClick={actOnce(decideToStartWithFewer)}>
             {messages.startWithFewerButton(existingNodeCount)}
           </Button>
         )}
@@ -156,7 +156,7 @@ function ShortageDecision({ text, nodeCountAfterUndo }: ShortageDecisionProps): 
     <div className={styles['below']}>
       <Icon name="shield" />
       <output className={styles['settled']}>{text}</output>
-      <Button size="small" variant="quiet" onClick={() => runKeepingFocus(undoDecision)}>
+      <Button size="small" variant="quiet" onClick={actOnce(undoDecision)}>
         {messages.undoDecision()}
       </Button>
     </div>
