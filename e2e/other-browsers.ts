@@ -89,6 +89,17 @@ async function journey(session: Session, url: string): Promise<void> {
   // Firefox evaluates in a sandbox, which has a `Date` of its own.
   equal(await evaluate('new window.Date().toISOString().slice(0, 10)'), testDate)
   await playFiveSteps(session)
+  for (const [view, title] of [
+    ['findings', 'Findings'],
+    ['runbook', 'Runbook'],
+  ] as const) {
+    await evaluate(`void (location.hash = '${view}')`)
+    await shows('h1', title)
+    const [body, footer] = (await evaluate(
+      `[...document.querySelector('main').children].map(({ offsetHeight }) => offsetHeight)`,
+    )) as [number, number]
+    ok(body > footer, `The footer covers ${title}`)
+  }
   // WebKit's window is too narrow for the step list.
   await open(`${url}#install`)
   await shows('main', '--values=values.yaml')
