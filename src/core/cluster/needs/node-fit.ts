@@ -59,7 +59,7 @@ function createUnfitReasonFinder(
   host: HostFacts,
   podTemplate: PodTemplate,
 ): (node: HostNode) => string | null {
-  const tolerations = read.objectList(podTemplate.podSpec, ['tolerations'])
+  const tolerations = listTolerationsOnHost(podTemplate, host)
   const alternativeSelectors = listNodeLabelAlternatives(podTemplate.podSpec)
   // A pod is pinned to a node by the label kubernetes.io/hostname, which the host facts lack. That label
   // usually equals the node's name, so we compare names, and ignore a pin that matches none.
@@ -95,6 +95,40 @@ export function isTolerated(taint: Taint, tolerations: readonly JsonObject[]): b
       read.scalarAsString(toleration, ['value']) === taint.value
     return matchesKey && matchesEffect && matchesValue
   })
+}
+
+/**
+ * Lists the tolerations of a pod, with those that GKE adds if it requires a compute class or Arm nodes.
+ * Source: GKE's manual, "Prepare an Arm workload for deployment" and "About custom compute classes".
+ * @checked 2027-01-05
+ */
+export function listTolerationsOnHost(
+  { podSpec }: Pick<Workload, 'podSpec'>,
+  host: HostFacts | null | undefined,
+): readonly JsonObject[] {
+  const ownTolerations = read.objectList(podSpec, ['tolerations'])
+  if (host?.platform !== 'gke') return ownTolerations
+  const computeClass = findRequiredLabelValue(podSpec, computeClassLabel)
+  const requiresArm = findRequiredLabelValue(podSpec, archLabel) === 'arm64'
+  return [
+    ...ownTolerations,
+    ...(computeClass ? [{ key: computeClassLabel, value: computeClass, effect: 'NoSchedule' }] : []),
+    ...(requiresArm ? [{ key: archLabel, value: 'arm64', effect: 'NoSchedule' }] : []),
+  ]
+}
+
+const computeClassLabel = 'cloud.google.com/compute-class'
+const archLabel = 'kubernetes.io/arch'
+
+/** Returns undefined if the pod can also run on nodes with another value of the label, or with none. */
+function findRequiredLabelValue(podSpec: JsonObject, labelKey: string): string | undefined {
+  const [firstValue, ...otherValues] = listNodeLabelAlternatives(podSpec).map(
+    (selector) =>
+      selector.find(
+        ({ key, operator, values }) => key === labelKey && operator === 'In' && values.length === 1,
+      )?.values[0],
+  )
+  return otherValues.every((value) => value === firstValue) ? firstValue : undefined
 }
 
 const usualTaintKeysByRole = {

@@ -12,6 +12,7 @@ import {
   findFittingNodes,
   hasContradictoryNodeRules,
   isTolerated,
+  listTolerationsOnHost,
   type NodeFit,
 } from '../../../cluster/needs/node-fit.ts'
 import {
@@ -26,7 +27,7 @@ import {
 } from '../../../cluster/topology/scheduling/scheduling.ts'
 import { tenantNodeSelectorPath } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { getAtPath, isSameJson, read } from '../../../text/values/tree.ts'
+import { getAtPath, isSameJson } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
@@ -183,7 +184,7 @@ function reportTaintedPool(
   workload: WorkloadWithPaths,
   pool: SelectedPool,
 ): PodsFinding | null {
-  const tolerations = read.objectList(workload.podSpec, ['tolerations'])
+  const tolerations = listTolerationsOnHost(workload, context.host)
   const isBlocking = (taint: Taint): boolean => !isTolerated(taint, tolerations)
   const toleratedTaint = findTaintToTolerate(pool.nodes)
   const taints = (toleratedTaint ? [toleratedTaint] : listSharedTaints(pool.nodes)).filter(isBlocking)
