@@ -81,6 +81,28 @@ test('a choice exchanges the taint of the pool, and keeps the tolerations of the
   expect(readTolerations(choose(tainted, 'data', 'vcluster-cp'))).toEqual([[own], undefined, undefined])
 })
 
+test.each([
+  { about: 'of another pool goes', tolerations: [toleration], expected: undefined },
+  { about: 'of the user stays', tolerations: [{ ...toleration, value: 'mine' }, toleration] },
+  { about: 'that the new pool needs too stays', tolerations: [toleration], pool: 'gpu' },
+])('after a mistyped name, the shown taint $about', ({ tolerations, pool = 'data', ...row }) => {
+  const twoTaints = { TAINTS: 'dedicated,gpu', 'TAINT-VALUES': 'vc,a', EFFECTS: 'NoSchedule,NoSchedule' }
+  const start = typeName(visitWithHost([...fortyNodes, ...buildPool('gpu', 3, twoTaints)]), 'typo')
+  const config = choose(typed(start, `${schedulingPaths[0]}.tolerations`, tolerations), pool, 'typo')
+  expect(readTolerations(config)[0]).toEqual('expected' in row ? row.expected : tolerations)
+})
+
+test('the spot warning stands at "Node pool", unless only etcd is in that pool', () => {
+  const findField = (config: Config) =>
+    listFaults(config)
+      .find(({ rule }) => rule === 'store-on-spot-nodes')
+      ?.fieldPath?.join('.')
+  const { controlPlane, etcd } = schedulingPathByComponent
+  expect(findField(choose(visitWithHost(), 'batch'))).toBe(`${controlPlane}.nodeSelector.POOL`)
+  const split = typed(choose(visitWithHost(), 'data'), `${etcd}.nodeSelector`, { [label]: 'batch' })
+  expect(findField(split)).toBe(`${etcd}.nodeSelector.POOL`)
+})
+
 test('a typed pool with a taint gives one finding in the page, whose fix equals the choice', () => {
   const config = typeName(visitWithHost(), 'vcluster-cp')
   expect(listFaults(config, false).map(({ severity }) => severity)).toEqual(['error', 'error', 'warning'])

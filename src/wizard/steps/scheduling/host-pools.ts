@@ -4,6 +4,7 @@ import {
   type Config,
   type Edit,
   findTaintToTolerate,
+  formatTaint,
   type HostPool,
   isObject,
   isSameJson,
@@ -12,12 +13,13 @@ import {
   type Json,
   listHostPools,
   listLastingTaints,
+  type Taint,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import type { FormState, Suggestion } from '../../form/step.ts'
 import { diffOverridesToEdits } from '../../form/switch.ts'
-import { findNodePool, withNodePool } from './node-pool.ts'
+import { findNodePool, poolTaintLens, withNodePool } from './node-pool.ts'
 import { listActiveSchedulingPaths, schedulingPathByComponent, updateDottedValue } from './nodes-answer.ts'
 
 // Offers the pools of a checked host cluster in the field "Node pool".
@@ -59,7 +61,9 @@ export function chooseHostPool(
   if (!pool) return []
   const selectorPath = `${schedulingPathByComponent.controlPlane}.nodeSelector`
   const oldLabelKey = findNodePool(getDottedValue(config.overrides, selectorPath))?.labelKey
-  const oldPool = pools.find(({ labelKey, name }) => labelKey === oldLabelKey && name === oldName)
+  const oldPool =
+    pools.find(({ labelKey, name }) => labelKey === oldLabelKey && name === oldName) ??
+    (oldName ? findPoolOfShownTaint(config, pool) : undefined)
 
   // The label decides whether CoreDNS follows the answer.
   const overrides = updateDottedValue(config.overrides, selectorPath, (selector) =>
@@ -76,6 +80,15 @@ export function chooseHostPool(
     )
   }
   return diffOverridesToEdits(state, values)
+}
+
+/** After a mistyped name, only "Taint of the pool" still tells which pool was chosen before. */
+function findPoolOfShownTaint({ host, overrides }: Config, newPool: HostPool): HostPool | undefined {
+  const tolerations = getDottedValue(overrides, `${schedulingPathByComponent.controlPlane}.tolerations`)
+  const isShown = (taint: Taint | null): boolean =>
+    taint !== null && formatTaint(taint) === poolTaintLens.read(tolerations)
+  if (newPool.nodes.flatMap(listLastingTaints).some(isShown)) return undefined
+  return listHostPools(host).find(({ nodes }) => isShown(findTaintToTolerate(nodes)))
 }
 
 /** Every other toleration is the user's, and stays. The form shows the first one as the taint of the pool. */

@@ -250,7 +250,11 @@ function checkStoreOnSpotNodes(context: RuleContext): readonly RawFinding[] {
     return [{ paths: [[...storeSchedulingPath, 'nodeSelector']], message: `${cause} ${message}` }]
   }
   const cause = t`All usable nodes of the pool ${formatPoolName(pool)} are spot nodes.`
-  return [{ paths: [poolPath], fieldPath: [...poolPath, 'POOL'], message: `${cause} ${message}` }]
+  // The field "Node pool" shows the pool of the control plane, and writes it to etcd too.
+  const fieldSettingPath = [...controlPlaneSchedulingPath, 'nodeSelector']
+  const isInField = read.string(values, [...fieldSettingPath, pool.labelKey]) === pool.names.join()
+  const fieldPath = [...(isInField ? fieldSettingPath : poolPath), 'POOL']
+  return [{ paths: [poolPath], fieldPath, message: `${cause} ${message}` }]
 }
 
 function requiresSpotNodes({ key, operator, values: allowedValues }: LabelRequirement): boolean {
