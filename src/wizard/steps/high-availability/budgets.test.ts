@@ -10,7 +10,7 @@ import {
 } from '../../../core/index.ts'
 import { clicked, inputOf, typed } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
-import { disruptionBudgetsSwitch } from './budgets.ts'
+import { describePartialBudgets, disruptionBudgetsSwitch } from './budgets.ts'
 
 const budget = 'controlPlane.advanced.podDisruptionBudget'
 const manifests = 'experimental.deploy.host.manifestsTemplate'
@@ -57,4 +57,24 @@ test.each<[JsonObject, string, number | undefined, JsonObject]>([
   expect(
     getDottedValue(typed(file('0.38', { [budget]: before }), `${budget}.${key}`, value).overrides, budget),
   ).toEqual(after),
+)
+
+const etcdBudget = buildDisruptionBudgetManifest('vcluster-etcd')
+
+test.each<{ about: string; settings: JsonObject; text: string | null }>([
+  { about: 'none', settings: {}, text: null },
+  { about: 'one for etcd', settings: { [manifests]: etcdBudget }, text: 'etcd only' },
+  { about: 'both', settings: { [manifests]: etcdBudget, [budget]: usual }, text: null },
+  {
+    about: 'both, but two CoreDNS pods',
+    settings: { [manifests]: etcdBudget, [budget]: usual, ...dns(2) },
+    text: 'Control plane and etcd only',
+  },
+  {
+    about: "the chart's, and the user's own for etcd",
+    settings: { [manifests]: etcdBudget.replace('maxUnavailable: 1', 'minAvailable: 2'), [budget]: usual },
+    text: null,
+  },
+])('the components are named if only some have a budget: $about', ({ settings, text }) =>
+  expect(describePartialBudgets(inputOf(file('0.38', { ...etcd, ...settings })))).toBe(text),
 )

@@ -9,11 +9,13 @@ import {
   type Edit,
   hasPrivateNodes,
 } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { nameComponent, podComponentIds } from '../../form/pod-components.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import { splitSettingIntoItems, withKeyedItem, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
-import type { ConfigCondition, FormState } from '../../form/step.ts'
+import type { ConfigCondition, ConfigWithView, FormState } from '../../form/step.ts'
 
 // The switch "Pod disruption budgets". Newer charts have a setting for the control plane's budget. All other
 // budgets are written as host manifests. Each of these budgets is identified by the `app` whose pods it
@@ -47,6 +49,7 @@ export const disruptionBudgetsSwitch = defineSwitch(
     paths: [enabledPath],
     title: 'Pod disruption budgets',
     help: 'A node drain evicts one replica at a time. The budgets of workloads apply only if they are synced.',
+    summary: { formatAnswer: describePartialBudgets },
   },
   isBudgetSwitchOn,
   buildBudgetSwitchEdits,
@@ -62,6 +65,23 @@ export const disruptionBudgetsSetUp: SetUp = {
 export function hasDisruptionBudgets(values: JsonObject): boolean {
   const hasChartBudget = getDottedValue(values, enabledPath) === true
   return hasChartBudget || disruptionBudgetComponents.some((app) => hasBudgetManifest(values, app))
+}
+
+/**
+ * Returns a text such as `etcd only` if some components have a budget, but not all to which the switch would
+ * give one. The user's own budgets count too.
+ */
+export function describePartialBudgets({ config, view }: ConfigWithView): string | null {
+  const workloads = view.installation?.workloads ?? []
+  const lacksBudget = workloads.some(
+    ({ component, disruptionBudget }) =>
+      !disruptionBudget && (component !== 'coredns' || needsDnsBudget(view.effectiveValues, config.chart)),
+  )
+  const [first, second] = podComponentIds
+    .filter((id) => workloads.some(({ component, disruptionBudget }) => component === id && disruptionBudget))
+    .map(nameComponent)
+  if (!lacksBudget || first === undefined) return null
+  return second === undefined ? t`${first} only` : t`${first} and ${second} only`
 }
 
 /** Since 0.31, the chart has a setting for the control plane's disruption budget. There is none for etcd. */
@@ -102,10 +122,13 @@ export function withoutBudgetManifest(values: JsonObject, app: DisruptionBudgetC
  * lack the labels that the budget selects, so no budget is added.
  */
 export function withDnsDisruptionBudget(values: JsonObject, chartMinor: string): JsonObject {
+  return needsDnsBudget(values, chartMinor) ? withBudgetManifest(values, 'coredns') : values
+}
+
+function needsDnsBudget(values: JsonObject, chartMinor: string): boolean {
   const hasSeveralPods = Number(getDottedValue(values, 'controlPlane.coredns.deployment.replicas')) > 1
   const isOnHost = !hasPrivateNodes(values)
-  const shouldAddBudget = hasSeveralPods && isOnHost && isMinorAtLeast(chartMinor, '0.22')
-  return shouldAddBudget ? withBudgetManifest(values, 'coredns') : values
+  return hasSeveralPods && isOnHost && isMinorAtLeast(chartMinor, '0.22')
 }
 
 function buildBudgetSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {

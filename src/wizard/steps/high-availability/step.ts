@@ -1,4 +1,4 @@
-import { computeFootprint, computeQuorum, bytesPerGibibyte } from '../../../core/index.ts'
+import { computeFootprint, computeQuorum, bytesPerGibibyte, type JsonObject } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { countComponentReplicas } from '../../form/pod-components.ts'
 import { always, hasDnsPods, hasEtcdPods, whenSettingIsTrue, getDottedValue } from '../../form/conditions.ts'
@@ -13,7 +13,7 @@ import type {
 import { toNonEmptyTextOr } from '../../form/format-values.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { alertsSection } from './alerts.ts'
-import { disruptionBudgetsSwitch, hasDisruptionBudgets } from './budgets.ts'
+import { describePartialBudgets, disruptionBudgetsSwitch, hasDisruptionBudgets } from './budgets.ts'
 import { deadMemberSwitch } from './dead-member.ts'
 import { leaderElectionSection } from './leader-election.ts'
 import { describeOwnZoneRules, zoneSwitch } from './zones.ts'
@@ -154,19 +154,25 @@ const resourcesSection: CollapsibleSection = {
 /** Holds if the chart's own setting for a disruption budget is on. Other budgets are host manifests. */
 const usesChartBudget = whenSettingIsTrue(`${chartBudgetPath}.enabled`)
 
+/** Returns null if the chart's budget allows one unavailable pod, as usual. */
+function describeOwnThreshold(values: JsonObject): string | null {
+  const readThreshold = (key: string) =>
+    toNonEmptyTextOr(getDottedValue(values, `${chartBudgetPath}.${key}`), '')
+  const minAvailable = readThreshold('minAvailable')
+  if (minAvailable !== '') return t`at least ${minAvailable} available`
+  const maxUnavailable = readThreshold('maxUnavailable')
+  const allowsOnePod = maxUnavailable === '' || maxUnavailable === '1'
+  return allowsOnePod ? null : t`at most ${maxUnavailable} unavailable`
+}
+
 const budgetsSection: CollapsibleSection = {
   title: 'Pod disruption budgets',
   summarise: (config, view) => {
-    if (!hasDisruptionBudgets(view.effectiveValues)) return t`none`
     // The budgets that the wizard writes as manifests always allow one unavailable pod.
-    if (!usesChartBudget(config, view)) return t`one pod at a time`
-    const readThreshold = (key: string) =>
-      toNonEmptyTextOr(getDottedValue(view.effectiveValues, `${chartBudgetPath}.${key}`), '')
-    const minAvailable = readThreshold('minAvailable')
-    if (minAvailable !== '') return t`at least ${minAvailable} available`
-    const maxUnavailable = readThreshold('maxUnavailable')
-    const allowsOnePod = maxUnavailable === '' || maxUnavailable === '1'
-    return allowsOnePod ? t`one pod at a time` : t`at most ${maxUnavailable} unavailable`
+    const threshold = usesChartBudget(config, view) ? describeOwnThreshold(view.effectiveValues) : null
+    const text = [describePartialBudgets({ config, view }), threshold].filter(Boolean).join(', ')
+    if (text !== '') return text
+    return hasDisruptionBudgets(view.effectiveValues) ? t`one pod at a time` : t`none`
   },
   entries: [
     disruptionBudgetsSwitch,
