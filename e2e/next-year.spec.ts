@@ -26,6 +26,8 @@ test('a year later, the five steps lead to the three warnings, the file and a li
   await wizard.step('Distro')
   await expect(page.getByText(/^This list is from .*helm pull/)).toBeVisible()
   await expect(page.getByRole('combobox', versionField)).not.toContainText('recommended')
+  await wizard.step('Install')
+  await expect(page.getByText('The list of vCluster versions is old')).toBeVisible()
 })
 
 const runScript = (...args: string[]): string =>

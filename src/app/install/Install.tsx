@@ -16,7 +16,13 @@ import { SummaryFold } from '../summary/Summary.tsx'
 import { InstallOptions } from './InstallOptions.tsx'
 import styles from './Install.module.css'
 import { InstallSteps } from './InstallSteps.tsx'
-import { ClassesToCreate, RemainingFindings, SharedBucketNotice, ValuesToFillIn } from './InstallNotices.tsx'
+import {
+  ClassesToCreate,
+  OutdatedListNotice,
+  RemainingFindings,
+  SharedBucketNotice,
+  ValuesToFillIn,
+} from './InstallNotices.tsx'
 import { messages } from './messages.ts'
 import { RequiredPrograms } from './RequiredPrograms.tsx'
 import { InstallHelp, NotesAndDownloads } from './InstallHelp.tsx'
@@ -80,6 +86,7 @@ function NewClusterContent(): React.JSX.Element {
     <>
       {areOutputsReady && <RemainingFindings />}
       <ValuesToFillIn />
+      <OutdatedListNotice />
       <SharedBucketNotice />
       {areOutputsReady ? <InstallInstructions formatId={formatId} /> : busyPlaceholder}
     </>

@@ -18,6 +18,10 @@ import styles from './Install.module.css'
 import { HostSetupCommands } from './Checklist.tsx'
 import { messages } from './messages.ts'
 import { t } from '../../i18n/index.ts'
+import { resolveVersion } from '../../core/chart/releases/resolve-version.ts'
+import { Prose } from '../../ui/Prose.tsx'
+import { useOfferedChartIds } from '../base/loading/site-charts.ts'
+import { describeOutdatedList } from '../base/state/version-advice.ts'
 
 // The notices at the top of the wizard's last step. They say what the user should do before running the
 // commands.
@@ -63,6 +67,23 @@ export function ValuesToFillIn(): React.JSX.Element | null {
           {help && `: ${help}`}
         </p>
       ))}
+    </Panel>
+  )
+}
+
+export function OutdatedListNotice(): React.JSX.Element | null {
+  const chartId = useWizard(({ config }) => config.chart)
+  // The site's list of charts arrives after the first paint, and may be newer than the built-in one.
+  useOfferedChartIds()
+  const text = describeOutdatedList()
+  const isOwnChart = resolveVersion(chartId).kind === 'unknown'
+  if (text === '' || isOwnChart) return null
+  return (
+    <Panel className={styles['notice']}>
+      <strong>{t`The list of vCluster versions is old`}</strong>
+      <p>
+        <Prose text={text} />
+      </p>
     </Panel>
   )
 }

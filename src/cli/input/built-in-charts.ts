@@ -18,8 +18,10 @@ import {
   isLaterPatchOfSameMinor,
   loadCatalog,
   mayHaveBackports,
+  findOutdatedListDate,
+  supportFactsDate,
 } from '../../core/index.ts'
-import type { ReadingIo } from '../command.ts'
+import { createCliDeriveOptions, type ReadingIo } from '../command.ts'
 import { getChartsFolder } from '../options/charts-scope.ts'
 import { formatPullCommand } from '../options/pull-command.ts'
 import { UsageError } from '../usage-error.ts'
@@ -129,4 +131,13 @@ export function describeHowToFetch(version: string): string {
     return `Fetch its package, and add --charts charts: mkdir -p charts && ${formatPullCommand(version, 'charts')}`
   const file = `vcluster-${parsePatchNumber(version) === null ? `${toMinor(version)}.*` : version}.tgz`
   return `There is no ${file} in ${folder}. Fetch that package: ${formatPullCommand(version, folder)}`
+}
+
+/** Returns one remark if even the newest known version has lost its support, and else none. */
+export function listOutdatedListRemarks(): readonly string[] {
+  const date = findOutdatedListDate(createCliDeriveOptions().today ?? supportFactsDate)
+  if (date === null) return []
+  return [
+    `The list of vCluster versions is from ${date}, so newer ones may exist. Update vcluster-wizard, or add newer charts with --charts.`,
+  ]
 }

@@ -11,7 +11,7 @@ import type { NewValues } from '../api.d.ts'
 import { createCliDeriveOptions } from '../command.ts'
 import { fillForm } from '../init/fill-form.ts'
 import type { InitInput } from '../init/options.ts'
-import { warnIfVersionUnverified } from '../input/built-in-charts.ts'
+import { listOutdatedListRemarks, warnIfVersionUnverified } from '../input/built-in-charts.ts'
 import { toPrintableLine } from '../safe-text.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 
@@ -40,6 +40,7 @@ export function runInit(input: InitInput, callerIo: OperationIo): Promise<NewVal
       }))
     const valuesToFill = view.valuesToFill.map(({ path, help }) => ({ path, help }))
     const lines = [
+      ...listOutdatedListRemarks().map((sentence) => `version: ${sentence}`),
       ...describeAssumptions(config, view, input),
       ...notes.map((note) => `size: ${note}`),
       ...findings

@@ -15,6 +15,7 @@ import {
   groupBySharedVersion,
 } from '../../repositories/index.ts'
 import { createCliDeriveOptions } from '../command.ts'
+import { listOutdatedListRemarks } from '../input/built-in-charts.ts'
 import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { toClustersAssessmentJson } from './clusters-json.ts'
 import { mergeClusterSentences } from './cluster-sentences.ts'
@@ -189,6 +190,7 @@ function listGeneralSentences(assessment: ClustersAssessment): readonly string[]
     ({ nextUpgrade, upgradeState }) => nextUpgrade !== null || upgradeState === 'latest',
   )
   if (upgradeLimit !== null && isLimitRelevant) sentences.push(upgradeLimit)
+  sentences.push(...listOutdatedListRemarks())
   if (clusters.some(({ version }) => version === null)) {
     sentences.push(
       'Some files have no chart version. If all of these run the same one, set it with --from-chart.',

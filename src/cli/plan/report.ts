@@ -5,7 +5,7 @@ import {
   getChartMinor,
   describeUncheckedVersions,
 } from '../../core/cluster/changes/index.ts'
-import { formatPath, isOnlyForNewClusters } from '../../core/index.ts'
+import { formatPath, isInSupport, isOnlyForNewClusters } from '../../core/index.ts'
 import type { PlanReportWarning, PlanStep } from '../../operate/plan/plan.ts'
 import {
   formatPullRequestComment,
@@ -18,6 +18,7 @@ import {
   describeVersionSupport,
   formatPlannedChangeTitle,
 } from '../../repositories/index.ts'
+import { listOutdatedListRemarks } from '../input/built-in-charts.ts'
 import type { PlanSuccess } from '../operations/plan.ts'
 import { formatColumns, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import type { ChangeDetails } from './change.ts'
@@ -114,8 +115,14 @@ function listVersionRemarks(change: ChangeDetails): readonly string[] {
   if (change.plan.dependsOnHostVersion) remarks.push(hostVersionQuestion)
   if (change.newChartSupport) remarks.push(describeVersionSupport(newMinor, change.newChartSupport))
   const isDiscouragedUpgrade = runningMinor !== newMinor && isOnlyForNewClusters(newMinor)
-  if (isDiscouragedUpgrade) remarks.push(`vCluster ${newMinor} is recommended for new virtual clusters only.`)
-  return remarks
+  if (isDiscouragedUpgrade) {
+    remarks.push(
+      change.newChartSupport && !isInSupport(change.newChartSupport)
+        ? `vCluster ${newMinor} was released for new virtual clusters only.`
+        : `vCluster ${newMinor} is recommended for new virtual clusters only.`,
+    )
+  }
+  return [...remarks, ...listOutdatedListRemarks()]
 }
 
 /** Warns about values that a file only refers to, and that the plan could not read. */

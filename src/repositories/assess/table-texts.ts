@@ -1,6 +1,8 @@
 import { t } from '../../i18n/index.ts'
 import {
   type SupportContext,
+  getSupportStatus,
+  isInSupport,
   isOnlyForNewClusters,
   type SupportStatus,
 } from '../../core/chart/facts/support.ts'
@@ -44,6 +46,9 @@ export function describeUpgradeLimit(supportContext: SupportContext): string | n
   const [newestMinor] = listOfferedChartIds().map(toMinor)
   if (newestMinor === undefined || newestMinor === advisedMinor) return null
   if (!isOnlyForNewClusters(newestMinor)) return null
+  const support = getSupportStatus(newestMinor, supportContext)
+  if (support && !isInSupport(support))
+    return t`Upgrades end at ${advisedMinor}, because vCluster ${newestMinor} was released for new virtual clusters only.`
   return t`Upgrades end at ${advisedMinor}, because vCluster ${newestMinor} is recommended for new virtual clusters only.`
 }
 

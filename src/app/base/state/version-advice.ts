@@ -1,5 +1,6 @@
 import {
   adviseVersion,
+  findOutdatedListDate,
   getAtPath,
   isOnlyForNewClusters,
   type SupportStatus,
@@ -82,6 +83,13 @@ export function findRecommendedChart(config: Config): string | null {
 export function describeHeldBackChart(chartId: string): string {
   if (!findListedChart(chartId)?.heldBack) return ''
   return t`Some starting points or answers do not work with ${formatChartVersion(chartId)} yet, so check the values against its release notes.`
+}
+
+/** Returns an empty text unless even the newest known release has lost its support. */
+export function describeOutdatedList(): string {
+  const date = findOutdatedListDate(getTodayIsoDate())
+  if (date === null) return ''
+  return t`This list is from ${formatDisplayDate(date)}. For a newer version, run "helm pull vcluster --repo=https://charts.loft.sh" and drop the file on this page.`
 }
 
 /** The sentence that names the recommended version for running virtual clusters. */

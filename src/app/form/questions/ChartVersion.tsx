@@ -7,14 +7,9 @@ import {
   type Config,
   formatChartVersion,
   compareMinors,
-  getSupportStatus,
-  supportFactsDate,
   toMinor,
   type Finding,
 } from '../../../core/index.ts'
-import { listOfferedChartIds } from '../../../core/chart/releases/resolve-version.ts'
-import { getListedCharts } from '../../../core/chart/releases/chart-source.ts'
-import { formatDisplayDate } from '../../../i18n/dates.ts'
 import { t } from '../../../i18n/index.ts'
 import { SelectInput } from '../../../ui/Field.tsx'
 import { LabelledRow } from '../../../ui/Group.tsx'
@@ -28,9 +23,9 @@ import {
   describeChartSupport,
   describeUpgradeAdvice,
   describeHeldBackChart,
+  describeOutdatedList,
 } from '../../base/state/version-advice.ts'
 import { FindingCards } from '../fields/FieldFindings.tsx'
-import { getTodayIsoDate } from '../../base/text/dates.ts'
 
 // The form rows that select the vCluster version to install and, if a release already runs, state its
 // version.
@@ -40,8 +35,6 @@ const messages = {
   runningVersion: () => t`Running version`,
   runningVersionHelp: () => t`"helm list" shows it.`,
   recommendedVersion: (minor: string) => t`Version ${minor} is recommended.`,
-  outdatedList: (date: string) =>
-    t`This list is from ${date}. For a newer version, run "helm pull vcluster --repo=https://charts.loft.sh" and drop the file on this page.`,
   releaseCandidate: (version: string) => t`${version}, release candidate`,
 }
 
@@ -200,12 +193,4 @@ function describeVersionAdvice(config: Config): string {
     compareMinors(config.chart, recommendedId) > 0 && !describeChartSupport(config.chart, config)
   if (recommendedId === config.chart || isNewerWithoutDates) return ''
   return messages.recommendedVersion(formatChartVersion(recommendedId))
-}
-
-/** Returns an empty text unless even the newest known release has lost its support. */
-function describeOutdatedList(): string {
-  const state = getSupportStatus(listOfferedChartIds()[0] ?? '', { today: getTodayIsoDate() })?.state
-  if (state !== 'security' && state !== 'ended') return ''
-  const dates = [supportFactsDate, ...getListedCharts().flatMap(({ verified }) => verified ?? [])]
-  return messages.outdatedList(formatDisplayDate(dates.toSorted().at(-1) ?? supportFactsDate))
 }

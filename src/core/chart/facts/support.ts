@@ -121,7 +121,7 @@ function findAdviceLimit(minorFacts: ChartMinorFacts, context: SupportContext): 
   return minorFacts.longTerm && context.hasPlatform ? 'platform' : null
 }
 
-function isInSupport({ state }: SupportStatus): boolean {
+export function isInSupport({ state }: SupportStatus): boolean {
   return state === 'supported' || state === 'ending'
 }
 
