@@ -80,6 +80,7 @@ export const ruleIds = [
   'db-postgres-format',
   'db-scheme',
   'db-sqlite-as-external',
+  'db-tls-mount-unused',
   'db-tls-none',
   'db-tls-not-mounted',
   'db-tls-pair',

@@ -4,7 +4,9 @@ import { parseDataSource } from '../../../cluster/topology/data-source.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { isFileMounted } from '../../../cluster/topology/volumes.ts'
 import type { Edit } from '../../../config.ts'
-import { read } from '../../../text/values/tree.ts'
+import { getBaseName } from '../../../text/basics.ts'
+import type { JsonArray, JsonObject, Path } from '../../../text/json.ts'
+import { read, setAtPath } from '../../../text/values/tree.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix, editList } from '../../engine/fixes.ts'
 import { databaseExample, readExternalDataSource, usesExternalDatabase } from './database.ts'
@@ -82,6 +84,25 @@ export const databaseTlsRules: readonly Rule[] = [
       good: [
         databaseExample({ ...verifiedTlsDatabase, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates),
         databaseExample(verifiedTlsDatabase),
+      ],
+    },
+  },
+  {
+    id: 'db-tls-mount-unused',
+    severity: 'info',
+    hiddenIfSeveralEnabled: 'backing-stores',
+    title: 'Unused mount for database certificates',
+    why: 'A pod starts only if the Secret of each of its volumes exists, even if no program reads the files.',
+    docs: ['https://kubernetes.io/docs/concepts/configuration/secret/'],
+    check: checkMountIsUsed,
+    examples: {
+      bad: [databaseExample(verifiedTlsDatabase, mountedCertificates)],
+      good: [
+        databaseExample({ ...verifiedTlsDatabase, caFile: '/etc/db-tls/ca.crt' }, mountedCertificates),
+        databaseExample(
+          { dataSource: `${verifiedTlsDatabase.dataSource}&sslrootcert=/etc/db-tls/ca.crt` },
+          mountedCertificates,
+        ),
       ],
     },
   },
@@ -196,13 +217,16 @@ function checkCertificatesAreMounted(context: RuleContext): readonly RawFinding[
     paths: unmountedFiles.map(({ settingPath }) => settingPath),
     message: t`No volume mount of the control plane contains ${filePathList}.`,
   }
+  const moveEdits = unmountedFiles.map(({ settingPath, filePath }) =>
+    editValue.set(settingPath, `${tlsFolder}/${getBaseName(filePath)}`),
+  )
+  const mount = findTlsFolderMount(context)
+  if (mount) {
+    if (!canMoveIntoMount(context, mount)) return [finding]
+    return [{ ...finding, fix: fix.toConfirm(t`Use the mounted folder`, ...moveEdits) }]
+  }
   // If the volume exists already, the fix would add a second one with the same name, so it is left out.
   if (hasTlsVolume(context)) return [finding]
-
-  const moveEdits = unmountedFiles.map(({ settingPath, filePath }) => {
-    const fileName = filePath.split('/').at(-1) ?? ''
-    return editValue.set(settingPath, `${tlsFolder}/${fileName}`)
-  })
   return [
     {
       ...finding,
@@ -210,6 +234,70 @@ function checkCertificatesAreMounted(context: RuleContext): readonly RawFinding[
     },
   ]
 }
+
+function findTlsFolderMount({ values }: RuleContext): JsonObject | undefined {
+  return read
+    .objectList(values, valuePaths.addVolumeMounts)
+    .find((mount) => [tlsFolder, `${tlsFolder}/`].includes(read.string(mount, ['mountPath'])))
+}
+
+/** Each file needs a name of its own there, and a volume with `items` has only the files that they name. */
+function canMoveIntoMount(context: RuleContext, mount: JsonObject): boolean {
+  const { values } = context
+  const volume = read.objectList(values, valuePaths.addVolumes).find(({ name }) => name === mount['name'])
+  const listedNames = ['secret', 'configMap']
+    .flatMap((source) => read.list(volume, [source, 'items']))
+    .map((item) => read.string(item, ['path']))
+  const filePaths = [...new Set(listCertificateFiles(context).map(({ filePath }) => filePath))]
+  const isAvailable = (name: string): boolean =>
+    name !== '' && (listedNames.length === 0 || listedNames.includes(name))
+  const movedNames = filePaths.filter((filePath) => !isFileMounted(values, filePath)).map(getBaseName)
+  return (
+    movedNames.every((name) => isAvailable(name) && !filePaths.includes(`${tlsFolder}/${name}`)) &&
+    new Set(movedNames).size === movedNames.length
+  )
+}
+
+/** Matches the folder, also within a URL, and another mount of its volume. */
+const tlsMountUsePattern = /etc(?:\/|%2f)db-tls|"name":"db-tls"/i
+
+/** The mount cannot follow the fields by itself, because a file does not say whether the wizard wrote it. */
+function checkMountIsUsed(context: RuleContext): readonly RawFinding[] {
+  const { values, placeholderPaths, unreadablePaths = [] } = context
+  const mount = findTlsFolderMount(context)
+  if (mount?.['name'] !== tlsVolumeName || !hasTlsVolume(context)) return []
+  // Values that we cannot read, such as a variable in place of the data source, may name the folder.
+  if (unreadablePaths.length > 0 || placeholderPaths.length > 0) return []
+
+  const otherMounts = read.list(values, valuePaths.addVolumeMounts).filter((item) => item !== mount)
+  const otherVolumes = read
+    .list(values, valuePaths.addVolumes)
+    .filter((volume) => read.string(volume, ['name']) !== tlsVolumeName)
+  const otherValues = setAtPath(
+    setAtPath(values, valuePaths.addVolumeMounts, otherMounts),
+    valuePaths.addVolumes,
+    otherVolumes,
+  )
+  if (tlsMountUsePattern.test(JSON.stringify(otherValues))) return []
+
+  // The error about a file outside the folder already stands at that field.
+  const isAtField = usesExternalDatabase(context) && checkCertificatesAreMounted(context).length === 0
+  return [
+    {
+      paths: [valuePaths.addVolumeMounts, valuePaths.addVolumes],
+      ...(isAtField && { fieldPath: caSettingPath, isShownAtField: true }),
+      message: t`No setting names a file in ${tlsFolder}, but the control plane still needs the volume ${tlsVolumeName} to start.`,
+      fix: fix.toConfirm(
+        t`Remove the mount and its volume`,
+        replaceList(valuePaths.addVolumeMounts, otherMounts),
+        replaceList(valuePaths.addVolumes, otherVolumes),
+      ),
+    },
+  ]
+}
+
+const replaceList = (path: Path, items: JsonArray): Edit =>
+  items.length > 0 ? editValue.set(path, items) : editValue.unset(path)
 
 /** Reports a PostgreSQL connection that verifies the host name only because certificate files are set. */
 function checkImplicitHostVerification(context: RuleContext): readonly RawFinding[] {

@@ -132,7 +132,7 @@ export const storeChoiceRules: readonly Rule[] = [
     title: 'SQLite has no failover',
     why: 'SQLite is one file on one volume in one pod: nothing takes over if it fails. For production, use etcd or an external database.',
     docs: [
-      'loft-sh/vcluster-docs version-0.36.0/configure/vcluster-yaml/control-plane/components/backing-store/README.mdx',
+      'loft-sh/vcluster-docs version-0.36.0/configure/vcluster-yaml/control-plane/components/backing-store/README.mdx@0f45a068f4c6',
     ],
     check: checkSqliteOutsideDevelopment,
     examples: {

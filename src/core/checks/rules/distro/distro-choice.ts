@@ -17,7 +17,7 @@ type RetiredDistro = 'k0s' | 'k3s'
 const deprecationMinor = 25
 const removalMinors: Readonly<Record<RetiredDistro, number>> = { k0s: 26, k3s: 33 }
 
-const migrationGuide = 'loft-sh/vcluster-docs version-0.36.0/manage/upgrade/distro-migration.mdx'
+const migrationGuide = 'loft-sh/vcluster-docs version-0.36.0/manage/upgrade/distro-migration.mdx@0f45a068f4c6'
 
 export const distroRules: readonly Rule[] = [
   {

@@ -132,7 +132,7 @@ export const kubernetesTagRules: readonly Rule[] = [
     title: 'The version belongs in the image tag',
     why: 'Up to 0.24, "version" sets three images at once. Later charts have a single image, and deprecate "version" up to 0.30.',
     docs: [
-      'loft-sh/vcluster-docs version-0.36.0/configure/vcluster-yaml/control-plane/components/distro/k8s.mdx',
+      'loft-sh/vcluster-docs version-0.36.0/configure/vcluster-yaml/control-plane/components/distro/k8s.mdx@0f45a068f4c6',
     ],
     check({ values }) {
       const configuredVersion = read.string(values, k8sVersionPath)

@@ -43,6 +43,18 @@ db-tls-not-mounted:
     - {at: db.certFile db.keyFile, says: 'c.crt, /k.pem', fixes: [{<<: *dbSecret, db.certFile: /etc/db-tls/c.crt, db.keyFile: /etc/db-tls/k.pem}]}
   - [{<<: *db, db.caFile: /ca.crt, addVolumes: [{name: other}, {name: db-tls}]}, {fixes: []}]
   - [{db.caFile: /ca.crt}]
+  - [{<<: [*db, *dbSecret], db.caFile: /certs/ca.crt}, {fixes: [{db.caFile: /etc/db-tls/ca.crt}]}]
+  - [{<<: *db, db.caFile: /ca.crt, addVolumes: [{name: own}], addVolumeMounts: [{name: own, mountPath: /etc/db-tls/}]}, {fixes: [{db.caFile: /etc/db-tls/ca.crt}]}]
+  - [{<<: [*db, *dbSecret], db.caFile: /ca/tls.crt, db.certFile: /etc/db-tls/tls.crt}, {fixes: []}]
+  - [{<<: [*db, *dbSecret], db.caFile: /ca.crt, addVolumes: [{name: db-tls, secret: {secretName: a, items: [{key: a, path: root.pem}]}}]}, {fixes: []}]
+db-tls-mount-unused:
+  - [{<<: [*db, *dbSecret]}, {at: addVolumeMounts addVolumes, fixes: [{addVolumes: ~, addVolumeMounts: ~}]}]
+  - - {<<: *db, addVolumes: [{name: own}, {name: db-tls}], addVolumeMounts: [{name: db-tls, mountPath: /etc/db-tls}, {name: own, mountPath: /own}]}
+    - {fixes: [{addVolumes: [{name: own}], addVolumeMounts: [{name: own, mountPath: /own}]}]}
+  - [{<<: [*db, *dbSecret], dataSource: 'postgres://db.example/a?sslrootcert=%2Fetc%2Fdb-tls%2Fca.crt'}]
+  - [{<<: [*db, *dbSecret], dataSource: '${DATABASE_URL}'}]
+  - [{<<: [*db, *dbSecret], controlPlane.statefulSet.env: [{name: PGSSLROOTCERT, value: /etc/db-tls/ca.crt}]}]
+  - [{<<: [*db, *dbSecret], addVolumeMounts: [{name: db-tls, mountPath: /etc/db-tls}, {name: db-tls, mountPath: /certs}]}]
 db-tls-pair:
   - [{<<: *db, db.certFile: /a}, {at: db.keyFile db.certFile, says: certFile is set}]
   - [{<<: *db, db.keyFile: /a}, {at: db.certFile db.keyFile, says: keyFile is set}]

@@ -261,7 +261,7 @@ const effectRules: readonly EffectRule[] = [
     effects: ['minors-skipped'],
     title: 'This upgrade skips minor versions',
     why: 'Only upgrades by one minor version are tested.',
-    docs: ['loft-sh/vcluster-docs version-0.36.0/manage/upgrade/upgrade-version.mdx'],
+    docs: ['loft-sh/vcluster-docs version-0.36.0/manage/upgrade/upgrade-version.mdx@0f45a068f4c6'],
     badExamples: [upgradeExample({ runningChart: '0.24', newChart: '0.36' })],
   },
   {
