@@ -1,14 +1,26 @@
 import { Fragment, useState } from 'react'
-import { buildChecklistRow, type ChecklistRow, type Script } from '../../core/exchange/installers/index.ts'
+import {
+  buildChecklistRow,
+  type ChecklistRow,
+  joinScriptParts,
+  type Script,
+} from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import { useWizard, type WizardState, useDeepEqualSelector } from '../base/state/store.ts'
 import { useExportOptions } from '../base/export/export-options.ts'
 import { ScriptBlock } from './ScriptBlock.tsx'
 import styles from './InstallSteps.module.css'
 import { describeNeedForBash } from '../base/export/ShellCommands.tsx'
+import { FoldedScript } from '../../ui/Commands.tsx'
 import { Prose } from '../../ui/Prose.tsx'
 import { addConfirmedCheck, removeConfirmedCheck, needsConfirmation } from '../base/form/confirmed-checks.ts'
-import { canHostFactsProve, isCheckConfirmed, isCreatedByInstall } from '../../core/index.ts'
+import {
+  canHostFactsProve,
+  ebsDriverRuleId,
+  isCheckConfirmed,
+  isCreatedByInstall,
+  offersClassManifest,
+} from '../../core/index.ts'
 import { UnreadHostFacts } from '../base/components/UnreadHostFacts.tsx'
 import { isAboutNodeSize } from '../base/state/host-needs.ts'
 
@@ -102,6 +114,9 @@ function describeFoldedRows(rows: readonly ChecklistRow[], openIds: readonly str
 function isOnlyUnchecked(row: ChecklistRow, state: WizardState): boolean {
   // Without this check, the installation could overwrite another one.
   if (row.id === 'free-name') return false
+  // A new cluster on EKS has neither, and its volumes would stay Pending.
+  const check = state.view.hostCheckResults.find(({ id }) => id === row.id)
+  if (check && (offersClassManifest(check) || check.ruleId === ebsDriverRuleId)) return false
   const clearsWarning = state.view.findings.some(
     ({ clearedByCheckId, severity }) => clearedByCheckId === row.id && severity !== 'info',
   )
@@ -124,15 +139,20 @@ function RequirementRow({
       needsConfirmation(row.id, view) &&
       view.hostCheckResults.some(({ id, ruleId }) => id === row.id && ruleId !== undefined),
   )
+  const isClassToCreate = useWizard(({ view }) =>
+    view.manualHostChecks.some((check) => check.id === row.id && offersClassManifest(check)),
+  )
+  const hasRemedyFold = status !== 'found' && !isClassToCreate && row.remedies.length > 0
   return (
-    <details open={status === 'missing'}>
+    <details open={status === 'missing' || isClassToCreate}>
       <summary>
         <span>{row.title}</span> <small data-status={status}>{textsByStatus[status]()}</small>
       </summary>
       <div className={styles['need']}>
         {proofText === null && <ScriptWithShellHint script={row.script} />}
         <p>{proofText ?? row.expectedOutput}</p>
-        {status !== 'found' && row.remedies.length > 0 && <HostSetupCommands remedies={row.remedies} />}
+        {isClassToCreate && <CreateClassScripts remedies={row.remedies} />}
+        {hasRemedyFold && <HostSetupCommands remedies={row.remedies} />}
         {canConfirm && status !== 'each' && (
           <label className={styles['confirm']}>
             <input
@@ -174,6 +194,22 @@ function getRequirementStatus(row: ChecklistRow, { view, config }: WizardState):
   if (check?.isMet === false) return isCreatedByInstall(check) ? 'created' : 'missing'
   if (check?.isMet) return isAboutNodeSize(check) ? 'large' : 'found'
   return isCheckConfirmed(config, row.id) ? 'confirmed' : 'open'
+}
+
+function CreateClassScripts({ remedies }: Pick<ChecklistRow, 'remedies'>): React.JSX.Element {
+  const scripts = remedies.flatMap(({ alternatives }) => alternatives)
+  return (
+    <>
+      {scripts.map(
+        ({ fold, script }) =>
+          fold && <FoldedScript key={fold.title} {...fold} text={joinScriptParts(script)} />,
+      )}
+      <p>
+        {scripts.length > 1 && t`Run only the one that fits your cluster.`}{' '}
+        {t`"AlreadyExists" is fine: an existing class stays unchanged.`}
+      </p>
+    </>
+  )
 }
 
 /** A collapsed section with the commands that add what the host cluster lacks, such as a StorageClass. */

@@ -173,8 +173,8 @@ test.each([null, { chart: defaultConfig.chart, values: {} }])(
       config: { ...named, overrides, cluster: { ...named.cluster, platform: 'eks', previous } },
       at: 'install',
     })
-    const fold = await screen.findByText(/Create gp3/, { selector: 'summary' })
-    expect(fold.parentElement?.textContent).toContain('kind: StorageClass')
+    const [name] = await screen.findAllByText(/Create gp3/, { selector: 'summary, summary *' })
+    expect(name?.closest('details')?.textContent).toContain('kind: StorageClass')
   },
 )
 

@@ -23,6 +23,7 @@ test.each([
 
 test.each([
   { line: '--platform gke --storage-class standard', code: 0, message: /^warning: .*hard disks/m },
+  { line: '--platform eks', code: 0, message: /^storage class: Create gp3 first, unless it exists\.\n$/ },
   { line: 'large', code: 0, message: /licence is required/ },
   { line: 'large --pods 250', code: 0, message: /requests 1Gi.*GOMEMLIMIT.*\n.*request was 8Gi/ },
   { line: 'external-etcd', code: 1, message: /^to fill in: .*external\.endpoint/m },

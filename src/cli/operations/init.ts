@@ -6,6 +6,8 @@ import {
   type DerivedView,
   findClusterComponentsInView,
   readClusterDataVolumes,
+  describeClassToCreate,
+  offersClassManifest,
 } from '../../core/index.ts'
 import type { NewValues } from '../api.d.ts'
 import { createCliDeriveOptions } from '../command.ts'
@@ -42,6 +44,10 @@ export function runInit(input: InitInput, callerIo: OperationIo): Promise<NewVal
     const lines = [
       ...listOutdatedListRemarks().map((sentence) => `version: ${sentence}`),
       ...describeAssumptions(config, view, input),
+      // A finding reports a class that is known to be missing.
+      ...view.hostCheckResults
+        .filter((check) => check.isMet === null && offersClassManifest(check))
+        .map((check) => `storage class: ${describeClassToCreate(check)}`),
       ...notes.map((note) => `size: ${note}`),
       ...findings
         .filter(({ rule }) => rule !== 'value-to-fill-in')

@@ -107,7 +107,7 @@ export interface FieldEntry {
     oldValue: Json | undefined,
   ) => readonly Edit[]
   /** Returns a line to show below the field. An error or a finding at the field replaces it. */
-  readonly describeValue?: (state: FormState) => string | null
+  readonly describeValue?: (state: DescribedState) => string | null
   readonly when?: ConfigCondition
   /**
    * The condition under which the chart renders the value as a Go template. The field then lists the
@@ -156,7 +156,8 @@ export interface FormState {
 export type ConfigWithView = Pick<FormState, 'config' | 'view'>
 
 /** The list of steps knows these results of `derive`. The summary has the same texts, but runs no rules. */
-export type DescribedView = FormView & Partial<Pick<DerivedView, 'outage' | 'nodeShortage' | 'valuesToFill'>>
+export type DescribedView = FormView &
+  Partial<Pick<DerivedView, 'outage' | 'nodeShortage' | 'valuesToFill' | 'manualHostChecks'>>
 
 export interface DescribedState extends ConfigWithView {
   readonly view: DescribedView

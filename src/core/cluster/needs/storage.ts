@@ -53,6 +53,15 @@ export function listStorageChecks(
   return platform === 'eks' ? [buildEbsDriverCheck(ebsDriver), ...classChecks] : classChecks
 }
 
+/** Whether a check asks for a storage class that its platform does not include, and offers the manifest. */
+export const offersClassManifest = ({ requiredObject, help }: HostCheck): boolean =>
+  requiredObject.kind === 'StorageClass' && help?.kind === 'manifest'
+
+export const describeClassToCreate = ({ requiredObject: { name } }: HostCheck): string =>
+  t`Create ${name} first, unless it exists.`
+
+export const ebsDriverRuleId = 'storageclass-eks-driver'
+
 const readClassName = (claim: JsonObject): string => read.string(claim, ['spec', 'storageClassName'])
 
 function listClaimedClassNames(
@@ -103,7 +112,7 @@ function isClassKnownFromPlatform(
 }
 
 function buildEbsDriverCheck(driver: EbsDriver): HostCheck {
-  const ruleId = 'storageclass-eks-driver'
+  const ruleId = ebsDriverRuleId
   if (driver === cloudDiskDrivers.ebsAutoMode)
     return { ...buildClusterObjectCheck('CSIDriver', driver), ruleId }
   const addOnCheck = buildClusterObjectCheck('CSIDriver', cloudDiskDrivers.ebsAddOn)

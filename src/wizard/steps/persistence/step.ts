@@ -5,6 +5,8 @@ import {
   type Edit,
   isStoreInsideControlPlane,
   judgeStoreDisk,
+  describeClassToCreate,
+  offersClassManifest,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, hasEtcdPods, sinceVersion, getDottedValue } from '../../form/conditions.ts'
@@ -22,6 +24,7 @@ import type {
   QuestionEntry,
   Step,
   ConfigWithView,
+  DescribedState,
 } from '../../form/step.ts'
 import { suggestStorageClassNames } from '../../form/suggest.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
@@ -52,16 +55,29 @@ const defineClaimRow = (persistencePath: string, when: ConfigCondition): FormRow
       help: 'Must exist on the host cluster. Cannot be changed later.',
       format: 'dns-subdomain',
       suggestions: suggestStorageClassNames,
-      describeValue: (state) => describeStoreDisk(state, persistencePath),
+      describeValue: (state) =>
+        [describeMissingClass(state, persistencePath), describeStoreDisk(state, persistencePath)]
+          .filter(Boolean)
+          .join(' ') || null,
     },
     {
       path: `${persistencePath}.volumeClaim.retentionPolicy`,
       title: 'Retention policy',
-      help: 'Whether the volume is kept after an uninstall.',
+      help: 'For "helm uninstall". Add --keep-pvc to "vcluster delete".',
       options: ['Retain', 'Delete'],
     },
   ],
 })
+
+/** A running virtual cluster has its class. For a new volume there, Apply offers the commands. */
+function describeMissingClass({ config, view }: DescribedState, persistencePath: string): string | null {
+  if (config.cluster.previous || config.release.isUpgrade) return null
+  const className = getDottedValue(view.effectiveValues, `${persistencePath}.volumeClaim.storageClass`)
+  const check = view.manualHostChecks
+    ?.filter(offersClassManifest)
+    .find(({ requiredObject }) => requiredObject.name === className)
+  return check ? describeClassToCreate(check) : null
+}
 
 /** Returns null if the backing store is not on the volume of this component. */
 function describeStoreDisk(

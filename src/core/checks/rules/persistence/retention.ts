@@ -122,8 +122,8 @@ export const retentionRules: readonly Rule[] = [
           paths: [path],
           message:
             componentName === 'etcd'
-              ? t`An uninstall keeps the volumes of etcd.`
-              : t`An uninstall keeps the volumes of the control plane.`,
+              ? t`An uninstall with Helm keeps the volumes of etcd; the vCluster CLI keeps them only with --keep-pvc.`
+              : t`An uninstall with Helm keeps the volumes of the control plane; the vCluster CLI keeps them only with --keep-pvc.`,
         })),
     examples: {
       bad: [policyExample('Retain'), etcdPolicyExample('Retain')],

@@ -181,11 +181,15 @@ function adaptChecklistRow(row: ChecklistRow, names: readonly string[]): Checkli
 
 /** Adapts a remedy, which tells the user how to meet a requirement of the checklist. */
 function adaptRemedy(remedy: Remedy, names: readonly string[]): Remedy {
-  const alternatives = remedy.alternatives.map(({ note, script }) => {
+  const alternatives = remedy.alternatives.map(({ note, script, ...rest }) => {
     // Some scripts pass a manifest to kubectl on standard input. They cannot be repeated, so they stay
     // unchanged.
     const hasStandardInput = script.input !== ''
-    return { note: insertGenericName(note), script: hasStandardInput ? script : repeatScript(script, names) }
+    return {
+      ...rest,
+      note: insertGenericName(note),
+      script: hasStandardInput ? script : repeatScript(script, names),
+    }
   })
   return { title: insertGenericName(remedy.title), alternatives }
 }

@@ -3,12 +3,7 @@ import type { HostCheck } from '../../../checks/host-checks.ts'
 import { describePlaceholders } from '../../../text/shell/placeholder-note.ts'
 import type { Platform } from '../../../config.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
-import {
-  buildScriptWithInput,
-  type Script,
-  buildShellScript,
-  type Shell,
-} from '../../../text/shell/script.ts'
+import { buildScriptWithInput, buildShellScript, type Shell } from '../../../text/shell/script.ts'
 import type { ChecklistRow, Remedy } from './install-step.ts'
 
 // The texts and commands of the install step "Check the host cluster". A host check is one thing that the
@@ -147,14 +142,20 @@ function buildPreparationRemedy(help: HostCheckHelp, shell: Shell): Remedy {
  */
 function buildManifestRemedy(help: HostCheckHelp, objectName: string, shell: Shell): Remedy {
   const title = help.title ?? t`Create ${objectName}`
-  const script = buildKubectlCreateScript(help.text, shell)
-  if (!help.otherHostVariant) return { title, alternatives: [{ note: '', script }] }
-  const autoModeScript = buildKubectlCreateScript(help.otherHostVariant.text, shell)
+  if (!help.otherHostVariant)
+    return { title, alternatives: [{ note: '', ...buildKubectlCreateScript(title, help.text, shell) }] }
+  const { text: autoModeManifest } = help.otherHostVariant
   return {
     title,
     alternatives: [
-      { note: t`Without Auto Mode:`, script },
-      { note: t`With Auto Mode:`, script: autoModeScript },
+      {
+        note: t`Without Auto Mode:`,
+        ...buildKubectlCreateScript(t`Create ${objectName} without Auto Mode`, help.text, shell),
+      },
+      {
+        note: t`With Auto Mode:`,
+        ...buildKubectlCreateScript(t`Create ${objectName} with Auto Mode`, autoModeManifest, shell),
+      },
     ],
   }
 }
@@ -162,9 +163,10 @@ function buildManifestRemedy(help: HostCheckHelp, objectName: string, shell: She
 /**
  * Passes a manifest to `kubectl create`, which, unlike `kubectl apply`, never changes an object that exists.
  */
-function buildKubectlCreateScript(manifest: string, shell: Shell): Script {
-  return buildScriptWithInput(
-    { readingCommand: formatCommandText('kubectl create', ['--filename', '-']), input: manifest },
-    shell,
-  )
+function buildKubectlCreateScript(title: string, manifest: string, shell: Shell) {
+  const readingCommand = formatCommandText('kubectl create', ['--filename', '-'])
+  return {
+    script: buildScriptWithInput({ readingCommand, input: manifest }, shell),
+    fold: { title, mutatingCommands: [readingCommand] },
+  }
 }

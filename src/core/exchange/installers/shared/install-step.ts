@@ -6,7 +6,14 @@ import { type Script, buildShellScript, type Shell } from '../../../text/shell/s
 export interface Remedy {
   readonly title: string
   /** The scripts to choose from. If there are several, the note of each script says when it applies. */
-  readonly alternatives: readonly { readonly note: string; readonly script: Script }[]
+  readonly alternatives: readonly RemedyScript[]
+}
+
+interface RemedyScript {
+  readonly note: string
+  readonly script: Script
+  /** For a script that creates an object from a manifest: what stays visible while it is folded. */
+  readonly fold?: { readonly title: string; readonly mutatingCommands: readonly string[] }
 }
 
 /** One thing that the host cluster must have. */
