@@ -30,13 +30,21 @@ type Values = Pick<ChangeLine, 'before' | 'after'>
 
 const maxValueLength = 100
 
-/** Describes two different values, whose secrets are masked. Returns null if a line cannot show them. */
-export function describeValues(before: Json | undefined, after: Json | undefined): Values | null {
+/**
+ * Describes two different values, whose secrets are masked. Returns null if a line cannot show them.
+ * @param isEmptyTextSet true for a label or variable, which exists even with an empty value
+ */
+export function describeValues(
+  before: Json | undefined,
+  after: Json | undefined,
+  { isEmptyTextSet = false } = {},
+): Values | null {
   // A masked secret may have changed too, so the visible difference would be only a part of the truth.
   if (JSON.stringify([before, after]).includes(secretPlaceholder)) return null
   const [oldItems, newItems] = [before ?? [], after ?? []]
   if (Array.isArray(oldItems) && Array.isArray(newItems)) return describeListItems(oldItems, newItems)
-  const [oldText, newText] = [formatValue(before), formatValue(after)]
+  const format = (value: Json | undefined) => (isEmptyTextSet && value === '' ? '""' : formatValue(value))
+  const [oldText, newText] = [format(before), format(after)]
   if (oldText === null || newText === null) return null
   if (oldText !== newText) return { before: oldText, after: newText }
   // The number 20 and the text "20" read the same.

@@ -4,9 +4,11 @@ import { findTitledSetting, nameSetting } from '../help/setting-name.ts'
 import {
   buildSettingControl,
   type ChangeEntry,
+  type ChangeLine,
   describeValues,
   describeWithoutValues,
 } from './change-line.ts'
+import { describeNamedItems } from './changed-items.ts'
 import { findManifest } from './changed-steps.ts'
 import type { SettingOrManifest } from './settings.ts'
 
@@ -21,7 +23,7 @@ export interface ChangedValues {
   readonly settings: readonly SettingOrManifest[]
 }
 
-/** With more changed keys or manifests in one setting, a line only counts them. */
+/** With more changed keys, items or manifests in one setting, a line only counts them. */
 const maxLinesPerSetting = 6
 
 export function describeSettings(
@@ -32,14 +34,11 @@ export function describeSettings(
   return [...groups.values()].flatMap((group) => {
     const settingPath = findTitledSetting(group[0]?.path ?? [])
     const row = { title: nameSetting(settingPath), control: buildSettingControl(settingPath) }
-    if (group.length <= maxLinesPerSetting) {
-      return group.map((setting) => ({
-        ...row,
-        line: buildLine(setting, settingPath, values),
-        paths: [setting.path],
-      }))
-    }
-    const line = { title: t`${group.length} entries`, ...describePart(settingPath, values) }
+    const entries = group.flatMap((setting) =>
+      buildLines(setting, settingPath, values).map((line) => ({ ...row, line, paths: [setting.path] })),
+    )
+    if (entries.length <= maxLinesPerSetting) return entries
+    const line = { title: t`${entries.length} entries`, ...describePart(settingPath, values) }
     return [{ ...row, line, paths: group.map(({ path }) => path) }]
   })
 }
@@ -47,20 +46,34 @@ export function describeSettings(
 const describePart = (path: Path, { before, after }: ChangedValues) =>
   describeWithoutValues(getAtPath(before, path), getAtPath(after, path))
 
-function buildLine(
+/** Matches the key of a map of labels, such as `nodeSelector` or `matchLabels`. */
+const labelMapPattern = /(?:labels|annotations|selector)$/i
+
+function buildLines(
   { path, manifestKey, value }: SettingOrManifest,
   settingPath: Path,
   values: ChangedValues,
-) {
+): readonly ChangeLine[] {
   if (manifestKey !== undefined) {
     const oldManifest = findManifest(values.before, path, manifestKey)?.elements[0]
-    return { title: nameManifest(manifestKey), ...describeWithoutValues(oldManifest, value) }
+    return [{ title: nameManifest(manifestKey), ...describeWithoutValues(oldManifest, value) }]
   }
-  const words = describeValues(getAtPath(values.maskedBefore, path), getAtPath(values.maskedAfter, path))
-  if (words) return { title: path.slice(settingPath.length).join('.'), ...words }
+  const compared = {
+    before: getAtPath(values.before, path),
+    after: getAtPath(values.after, path),
+    maskedBefore: getAtPath(values.maskedBefore, path),
+    maskedAfter: getAtPath(values.maskedAfter, path),
+  }
+  const title = path.slice(settingPath.length).join('.')
+  const isEmptyTextSet = title !== '' && labelMapPattern.test(path.at(-2) ?? '')
+  const words = describeValues(compared.maskedBefore, compared.maskedAfter, { isEmptyTextSet })
+  if (words) return [{ title, ...words }]
+  const itemLines = describeNamedItems(compared)
+  if (itemLines.length > 0)
+    return itemLines.map((line) => ({ ...line, title: `${title} ${line.title}`.trim() }))
   // The inner keys of a rule, such as `requiredDuringSchedulingIgnoredDuringExecution`, tell a reader little.
   const partPath = path.slice(0, settingPath.length + 1)
-  return { title: partPath[settingPath.length] ?? '', ...describePart(partPath, values) }
+  return [{ title: partPath[settingPath.length] ?? '', ...describePart(partPath, values) }]
 }
 
 /** Turns `CronJob/{{ .Release.Name }}-backup` into `CronJob backup`. A key without a name is a whole text. */

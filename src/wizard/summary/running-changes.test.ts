@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { findUpgradeWorkaround } from '../../core/cluster/changes/index.ts'
 import { derive } from '../../core/derive.ts'
-import { applyPatch, type Config, getAtPath, type JsonObject } from '../../core/index.ts'
+import { applyPatch, type Config, getAtPath, type Json, type JsonObject } from '../../core/index.ts'
 import { clicked, controlsOf, environment, filled, firstVisit, typed } from '../actions/wander.fixture.ts'
 import { listChangedSettings, listChangedStepIds } from './changed-steps.ts'
 import { describeRunningChanges } from './running-changes.ts'
@@ -132,6 +132,72 @@ test('a new password says "Changed", also beside a visible change, and is never 
     'API server flags: Changed',
     'External database: Connection string: Changed',
   ])
+})
+
+const variable = (name: string, value: string) => ({ name, value })
+const helmChart = (version: string, values = '', name = 'cm') => ({
+  chart: { name: 'cert-manager', repo: 'https://charts.jetstack.io', version },
+  release: { name, namespace: name },
+  values,
+})
+const [env, charts] = [`${plane}.env`, 'experimental.deploy.vcluster.helm']
+
+test.each<{ path: string; before: Json; after: Json; lines: string }>([
+  {
+    path: env,
+    before: [variable('LOG_LEVEL', 'info'), variable('LICENSE', 'old-w0rd'), variable('A', 'a')],
+    after: [variable('LOG_LEVEL', 'debug'), variable('LICENSE', 'new-w0rd'), variable('B', '')],
+    lines: 'LOG_LEVEL info → debug; LICENSE Changed; B Not set → ""; A a → Not set',
+  },
+  {
+    path: env,
+    before: [variable('A', '1'), variable('B', '1'), variable('B', '2'), variable('C', '1')],
+    after: [variable('C', '1'), variable('A', '2'), variable('B', '1'), variable('B', '3')],
+    lines: 'A 1 → 2; Other entries, Order Changed',
+  },
+  {
+    path: env,
+    before: [variable('LICENSE', 'view')],
+    after: [
+      variable('LICENSE', 'accept'),
+      variable('DB_PASSWORD', 'x7-Kq2-w0rd'),
+      variable('COPY', 'x7-Kq2-w0rd'),
+    ],
+    lines: 'LICENSE view → accept; DB_PASSWORD, COPY Added',
+  },
+  {
+    path: charts,
+    before: [helmChart('v1.14.0', 'a: 1\n')],
+    after: [helmChart('v1.16.0', 'a: 2\n')],
+    lines: 'cert-manager v1.14.0 → v1.16.0 Also changed: values',
+  },
+  {
+    path: charts,
+    before: [helmChart('v1')],
+    after: [helmChart('v1'), helmChart('v2', '', 'second')],
+    lines: 'second Not set → v2',
+  },
+  {
+    path: `${plane}.scheduling.tolerations`,
+    before: [{ key: 'a', value: 'b', effect: 'NoSchedule' }],
+    after: [{ key: 'a', value: 'b', effect: 'NoExecute' }],
+    lines: 'a (effect) NoSchedule → NoExecute',
+  },
+  {
+    path: 'networking.replicateServices.toHost',
+    before: [{ from: 'shop/db', to: 'db' }],
+    after: [{ from: 'shop/db', to: 'shop-db' }],
+    lines: 'shop/db db → shop-db',
+  },
+  { path: `${plane}.scheduling.nodeSelector`, before: { a: 'x' }, after: { a: '' }, lines: 'a x → ""' },
+  { path: `${plane}.labels`, before: {}, after: { a: '' }, lines: 'a Not set → ""' },
+  { path: `${plane}.scheduling.priorityClassName`, before: 'high', after: '', lines: 'high → Not set' },
+])('a changed item or label has a line: $lines', ({ path, before, after, lines }) => {
+  const { rows } = show(typed(run(typed(small, path, before).overrides), path, after))
+  const texts = rows
+    .flatMap((row) => row.lines)
+    .map((line) => [line.title, line.before && `${line.before} →`, line.after, line.note])
+  expect(texts.map((parts) => parts.filter(Boolean).join(' ')).join('; ')).toBe(lines)
 })
 
 test('without a replay, the rows name the settings', () => {

@@ -53,6 +53,7 @@ test.each<[string, (word: string) => boolean, string, string]>([
     'abcde1 abc!de abCDef',
     'abcd1 123456 abcdef abcde! abc␣123 abcDef ABCDef abcdEF',
   ],
+  ['a licence', under('LICENSE'), 'abc new-w0rd ABCD-1234', 'accept Y MIT Apache-2.0 /etc/licence $LICENSE'],
   ['the name of an object', looksLikeObjectName, 'a my-app.1 team/my-app', 'A -a a/ a/b/c a_b'],
   [
     'a key for a name',

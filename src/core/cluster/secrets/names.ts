@@ -107,7 +107,11 @@ export function doesNameSuggestSecret(name: string): boolean {
 const keyFileNamePattern =
   /^(?:tls\.key|(?:app|application|certificate)[-_]?key|\.docker(?:cfg|configjson))$/i
 
+/** A variable such as `LICENSE` or `VAULT_LICENSE`. In lower case, it is usually the licence of a program. */
+const licenceVariablePattern = /^(?:[A-Z\d_]+_)?LICEN[CS]E$/
+
 const wellKnownSecretNamePatterns = [
+  licenceVariablePattern,
   // IDs that are secret: `accessKeyId`, `secret_id`.
   /access[-_]?key[-_]?id$|secret[-_]id$|(?:vault|role)secretid$/i,
   keyFileNamePattern,
@@ -261,11 +265,16 @@ const authMethodOrUrlPattern = /^(?:basic|digest|bearer|oidc|ldap|oauth2?|token|
 /** `tls.key` or `app-key`. */
 const lowerCaseNamePattern = /^[a-z._-]+$/
 
+/** Consent, an edition or an open licence, as in `LICENSE=accept`. */
+const publicLicencePattern =
+  /^(?:[01yn]|accept(?:ed)?|view|trial|basic|community|mit|(?:apache|bsd|[al]?gpl|mpl)-\d\S*)$/i
+
 /** Whether a value is harmless, although its name alone suggests a secret. */
 function doesValueDisproveName(name: string, value: string): boolean {
   if (authSuffixPattern.test(name)) return authMethodOrUrlPattern.test(value)
   // `appKey: /keys/app` and `appKey: app-key` only say where the key is stored.
   if (keyFileNamePattern.test(name)) return isFilePath(value) || lowerCaseNamePattern.test(value)
+  if (licenceVariablePattern.test(name)) return publicLicencePattern.test(value) || isFilePath(value)
   // `PWD` is also the working directory.
   if (name === 'PWD') return isFilePath(value)
   // The `proxy_pass` of nginx has a URL, and not a password.
