@@ -130,11 +130,15 @@ export const controlPlaneAdvancedHelp: HelpTable = nestHelp('controlPlane.advanc
   }),
   ...nestHelp(
     'serviceAccount',
-    buildServiceAccountHelp({ usedBy: 'control plane', defaultNamePrefix: 'vc-' }),
+    buildServiceAccountHelp({ title: 'Service account', usedBy: 'control plane', defaultNamePrefix: 'vc-' }),
   ),
   ...nestHelp(
     'workloadServiceAccount',
-    buildServiceAccountHelp({ usedBy: 'pods of the virtual cluster', defaultNamePrefix: 'vc-workload-' }),
+    buildServiceAccountHelp({
+      title: 'Service account for workloads',
+      usedBy: 'pods of the virtual cluster',
+      defaultNamePrefix: 'vc-workload-',
+    }),
   ),
 })
 

@@ -282,6 +282,7 @@ export const buildResourcesHelp = (containerPhrase: string): HelpTable => ({
 })
 
 interface ServiceAccountTexts {
+  readonly title: string
   /** What runs under the account, such as "control plane". */
   readonly usedBy: string
   /** What precedes the release name in the default name of the account, such as `vc-`. */
@@ -289,8 +290,12 @@ interface ServiceAccountTexts {
 }
 
 /** A service account in the host namespace. */
-export const buildServiceAccountHelp = ({ usedBy, defaultNamePrefix }: ServiceAccountTexts): HelpTable => ({
-  '': { title: 'Service account', help: `Account in the host namespace for the ${usedBy}.` },
+export const buildServiceAccountHelp = ({
+  title,
+  usedBy,
+  defaultNamePrefix,
+}: ServiceAccountTexts): HelpTable => ({
+  '': { title, help: `Account in the host namespace for the ${usedBy}.` },
   enabled: {
     title: 'Create the account',
     help: `Creates the account for the ${usedBy}. If off, enter the name of an existing account.`,

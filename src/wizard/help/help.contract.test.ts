@@ -3,8 +3,10 @@ import { describe, expect, test } from 'vitest'
 import { chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
 import { loadCatalog } from '../../core/chart/catalog/load-catalog.ts'
 import { formatWildcardPath } from '../../core/chart/catalog/schema.ts'
+import { groupItems } from '../../core/index.ts'
 import { listStepFields, valueEditingSteps } from '../steps/field-index.ts'
 import { findHelpText, findHelpEntry, helpTables } from './index.ts'
+import { nameSetting } from './setting-name.ts'
 import { findTranslatedSettingTitle } from './setting-title.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
 import { listChartSettings } from '../../core/chart/catalog/list-settings.ts'
@@ -24,7 +26,12 @@ const placesByMinor = new Map(
 )
 const fields = valueEditingSteps.flatMap((step) => listStepFields(step))
 /** Fields can be in free-form maps of the schema. */
-const known = new Set([...[...placesByMinor.values()].flat(), ...fields.map(({ path }) => path)])
+const known = new Set([
+  ...[...placesByMinor.values()].flat(),
+  ...fields.flatMap(({ path }) =>
+    path.split('.').map((_, index, keys) => keys.slice(0, index + 1).join('.')),
+  ),
+])
 const help = helpTables.flatMap((table) => Object.entries(table).map(([path, entry]) => ({ path, ...entry })))
 
 const entries = new Map(helpTables.flatMap((table) => Object.entries(table)))
@@ -44,6 +51,15 @@ describe('tables', () => {
   test('have each path once', () => {
     const paths = help.map(({ path }) => path)
     expect(paths.filter((path, index) => paths.indexOf(path) !== index)).toEqual([])
+  })
+
+  // Changes joins the rows that have the same name.
+  test.each(endsOf(chartMinorsNewestFirst))('give each setting of %s a name of its own', (minor) => {
+    const paths = [...new Set([...(placesByMinor.get(minor) ?? []), ...fields.map(({ path }) => path)])]
+    const sections = new Set(paths.map((path) => path.slice(0, path.lastIndexOf('.'))))
+    const settings = paths.filter((path) => !sections.has(path) && !/[[*]/.test(path))
+    const groups = [...groupItems(settings, (path) => nameSetting(path.split('.'))).values()]
+    expect(groups.filter(({ length }) => length > 1)).toEqual([])
   })
 
   test('have short titles', () => {

@@ -74,11 +74,18 @@ const legacyFieldPattern = /\.(schedule|timezone|period|maxSnapshots|url|reposit
  * The snapshot settings before 0.32, when they were below `external.platform.autoSnapshot`. No schema lists
  * them, so only those with a form field have help.
  */
-export const legacySnapshotsHelp: HelpTable = Object.fromEntries(
-  Object.entries(snapshotsHelp)
-    .filter(([path]) => hasLegacyField(path))
-    .map(([path, entry]) => [path.replace('snapshots.auto', 'external.platform.autoSnapshot'), entry]),
-)
+export const legacySnapshotsHelp: HelpTable = {
+  ...Object.fromEntries(
+    Object.entries(snapshotsHelp)
+      .filter(([path]) => hasLegacyField(path))
+      .map(([path, entry]) => [path.replace('snapshots.auto', 'external.platform.autoSnapshot'), entry]),
+  ),
+  // These titles tell the credentials of the two apart.
+  ...nestHelp('external.platform.autoSnapshot.storage', {
+    s3: { title: 'Snapshots in S3', help: 'A bucket of Amazon S3 or a compatible service.' },
+    oci: { title: 'Snapshots in a registry', help: 'A repository in a container registry.' },
+  }),
+}
 
 function hasLegacyField(path: string): boolean {
   // The credentials for Azure match the pattern, but have no field in those charts.
