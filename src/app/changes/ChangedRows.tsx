@@ -21,9 +21,10 @@ import { focusTargetVersion } from './TargetVersion.tsx'
 interface ChangedRowsProps {
   readonly analysis: ChangeAnalysis
   readonly changes: RunningChanges
+  readonly isInApply?: boolean
 }
 
-export function ChangedRows({ analysis, changes }: ChangedRowsProps): React.JSX.Element {
+export function ChangedRows({ analysis, changes, isInApply }: ChangedRowsProps): React.JSX.Element {
   return (
     <>
       {analysis.newRelease.helmRejections.length > 0 && (
@@ -47,7 +48,7 @@ export function ChangedRows({ analysis, changes }: ChangedRowsProps): React.JSX.
                   <BreakAfterDots text={after} />
                 </p>
               ))}
-            <Effects effects={ownEffects} />
+            <Effects effects={ownEffects} isInApply={isInApply} />
           </ChangeRow>
         )
       })}

@@ -4,16 +4,19 @@ import { StatusText } from '../../ui/Panel.tsx'
 import { actOnce } from '../../ui/pointer.ts'
 import type { PlacedEffect } from '../../wizard/summary/running-changes.ts'
 import { formatUpgradeWorkaroundTitle } from '../base/components/FindingCard.tsx'
+import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { navigate } from '../base/routing/route.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import styles from './Changes.module.css'
 
 interface EffectsProps {
   readonly effects: readonly PlacedEffect[]
+  /** Apply has the workaround itself, and a fix there removes its row. */
+  readonly isInApply?: boolean | undefined
 }
 
 /** The sentences of some effects, and then their buttons. Manual steps are a warning, and not an error. */
-export function Effects({ effects }: EffectsProps): React.JSX.Element {
+export function Effects({ effects, isInApply }: EffectsProps): React.JSX.Element {
   return (
     <>
       {effects.map(({ text, severity, group, upgradeWorkaround }) => {
@@ -25,27 +28,28 @@ export function Effects({ effects }: EffectsProps): React.JSX.Element {
           </StatusText>
         )
       })}
-      <EffectButtons effects={effects} />
+      <EffectButtons effects={effects} isInApply={isInApply} />
     </>
   )
 }
 
 /** Offers to keep the old values, and links to the workaround if a plain upgrade cannot make the change. */
-function EffectButtons({ effects }: EffectsProps): React.JSX.Element | null {
+function EffectButtons({ effects, isInApply }: EffectsProps): React.JSX.Element | null {
   // Two components of a row may have the same old value.
   const fixesByTitle = groupItems(
     effects.flatMap(({ keepOldValueFixes }) => keepOldValueFixes),
     ({ title }) => title,
   )
-  const workaround = effects.map(({ upgradeWorkaround }) => upgradeWorkaround).find(Boolean)
+  const workaround = !isInApply && effects.map(({ upgradeWorkaround }) => upgradeWorkaround).find(Boolean)
   if (fixesByTitle.size === 0 && !workaround) return null
+  const guard = isInApply ? (action: () => void) => () => runKeepingFocus(action) : actOnce
   return (
     <div className={styles['actions']}>
       {[...fixesByTitle].map(([title, fixes]) => (
         <Button
           key={title}
           size="small"
-          onClick={actOnce(() => dispatchEdit({ edits: fixes.flatMap(({ edits }) => edits) }))}
+          onClick={guard(() => dispatchEdit({ edits: fixes.flatMap(({ edits }) => edits) }))}
         >
           {title}
         </Button>

@@ -116,7 +116,15 @@ function ComputedChange({
       {/* A user who has to edit or save the values by hand is offered to move the passwords to a Secret. */}
       {mustEditByHand && <SecretReferenceOffer />}
       <FleetScopePanel fileChange={fileChange} />
-      {plan && <PlanSection analysis={analysis} plan={plan} fileChange={fileChange} previous={previous} />}
+      {plan && (
+        <PlanSection
+          analysis={analysis}
+          config={config}
+          plan={plan}
+          fileChange={fileChange}
+          previous={previous}
+        />
+      )}
     </div>
   )
 }
@@ -164,11 +172,12 @@ interface PlanBodyProps {
 }
 
 interface PlanSectionProps extends PlanBodyProps {
+  readonly config: Config
   readonly previous: RunningReleaseState
 }
 
 /** Shows the questions on which the plan depends, and then the plan, or the reason why there is none. */
-function PlanSection({ analysis, plan, fileChange, previous }: PlanSectionProps): React.JSX.Element {
+function PlanSection({ analysis, config, plan, fileChange, previous }: PlanSectionProps): React.JSX.Element {
   // The effect `store-perhaps-unchecked` means that the backing store changes. What happens then depends on
   // the chart version with which the virtual cluster was first installed.
   const needsInstallVersion = analysis.effects.some(({ name }) => name === 'store-perhaps-unchecked')
@@ -186,7 +195,7 @@ function PlanSection({ analysis, plan, fileChange, previous }: PlanSectionProps)
       {canUpgrade ? (
         <PlanBody analysis={analysis} plan={plan} fileChange={fileChange} />
       ) : (
-        <CannotUpgradePanel analysis={analysis} plan={plan} />
+        <CannotUpgradePanel analysis={analysis} config={config} plan={plan} />
       )}
     </>
   )

@@ -37,7 +37,7 @@ test(
 
     dispatchEdit({ edits: [{ op: 'set', path: etcd, value: 5 }] })
     await step(/^Apply/)
-    await screen.findByRole('button', { name: 'Keep 3: etcd members' })
+    await screen.findByRole('button', { name: 'Keep 3' })
     await step(/^Changes/)
     const damage = await screen.findByRole('rowgroup', { name: 'Revert' })
 
@@ -234,6 +234,34 @@ test('more etcd members lead to a second cluster, and to no command', { timeout:
   expect(getAtPath(config().overrides, etcd)).toBe(5)
   expect(JSON.stringify(config().overrides)).not.toContain('"my-vcluster"')
 })
+
+test(
+  'Apply lists each refused change, and then names the rest without values',
+  { timeout: 60_000 },
+  async () => {
+    const values = generateStartingPointValues({ presetId: 'ha', presetOptions: [] }, defaultConfig)
+    const { user, step } = await openRunning(defaultConfig.chart, values)
+    const claim = [...etcd.slice(0, -2), 'persistence', 'volumeClaim']
+    dispatchEdit({
+      edits: [
+        { op: 'set', path: etcd, value: 5 },
+        { op: 'set', path: [...claim, 'storageClass'], value: 'fast' },
+        { op: 'set', path: ['logging', 'encoding'], value: 'json' },
+        { op: 'set', path: ['controlPlane', 'statefulSet', 'highAvailability', 'replicas'], value: 2 },
+      ],
+    })
+    await step(/^Apply/)
+    await screen.findByText('2 changes cannot be applied')
+    expect(screen.getByRole('table').textContent).not.toContain('json')
+    await user.click(
+      within(screen.getByRole('rowgroup', { name: 'Revert' })).getByRole('button', { name: 'Keep 3' }),
+    )
+    const rejected = await screen.findByRole('rowgroup', { name: 'Rejected' })
+    expect(rejected.textContent).toMatch(/fast.*storage class/is)
+    await user.click(within(rejected).getByRole('button', { name: /^Keep/ }))
+    await screen.findByText(/^This changes "Replicas" and "[^"]+"\. /)
+  },
+)
 
 test('Changes warns about the installer, and lists what is not checked', { timeout: 60_000 }, async () => {
   const { user } = await openPage()

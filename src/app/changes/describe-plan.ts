@@ -49,7 +49,11 @@ export function describePlanChanges(plan: Plan, config: Config): string {
   const ends = findPlanEnds(plan)
   const rows = ends ? listChangeRows(config, ends.from, ends.to, pageActionEnvironment) : []
   // A setting that the new version has only renamed or dropped does not count as changed.
-  const phrases = rows.filter(({ isMigration }) => !isMigration).map(describeRow)
+  const changedRows = rows.filter(({ isMigration }) => !isMigration)
+  // In a list, the values of the last setting would seem to be those of all.
+  const phrases = changedRows.map((row) =>
+    changedRows.length === 1 || row.id === versionRowId ? describeRow(row) : `"${row.title}"`,
+  )
   if (phrases.length === 0) return ''
   if (phrases.length <= maxNamedChanges) return t`This changes ${formatLocalList(phrases)}.`
   const namedPhrases = phrases.slice(0, maxNamedChanges - 1)
