@@ -20,7 +20,7 @@ import {
 // The step in which the user checks that new scheduling rules leave each pod a node with its volume.
 
 const volumeColumns =
-  'custom-columns=NS:.spec.claimRef.namespace,CLAIM:.spec.claimRef.name,ONLY_ON:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values'
+  'custom-columns=NS:.spec.claimRef.namespace,CLAIM:.spec.claimRef.name,ONLY_ON:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values,LABEL:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].key'
 const nodeColumns = String.raw`custom-columns=NODE:.metadata.labels.kubernetes\.io/hostname,ZONE:.metadata.labels.topology\.kubernetes\.io/zone,TAINTS:.spec.taints[*].key`
 
 /** The step only reads, so it comes before the backup and the first upgrade. */
@@ -56,7 +56,7 @@ function buildListVolumesBlock(namespace: string): RunbookBlock {
       buildShellCommand('kubectl get', 'persistentvolumes', ['--output', volumeColumns]),
       buildShellCommand('grep -E', `^(NS|${namespace}) `),
     ),
-    t`ONLY_ON is the node or zone of a volume. A volume with <none> has no node affinity, and passes. Stop if the claims below are not listed: nothing is checked then.`,
+    t`ONLY_ON has the nodes or zones of a volume, and one matching zone is enough. [] matches only nodes without a zone, whose ZONE on AKS is a bare number. If LABEL is neither a zone nor a host name, compare with "kubectl get nodes --label-columns=LABEL". A volume with <none> has no node affinity, and passes. Stop if the claims below are not listed: nothing is checked then.`,
   )
 }
 
@@ -86,8 +86,11 @@ function describeStopConditions({ claimNames, rules }: VolumeRisk): readonly Run
   return [
     runbookBlock.introduction(t`Look at ${claimNames.join(', ')}.`),
     ...runbookBlock.list([
-      t`Stop if the node or zone of a volume is not in the list of nodes, or only with a taint that the new values do not tolerate.`,
+      t`Stop if no listed node matches a volume, or only one with a taint that the new values do not tolerate.`,
       ...[...conditions].filter((condition) => condition !== null),
+      ...(rules.some(({ kind }) => kind === 'apart')
+        ? [t`Count a volume with several zones in whichever of them fits best.`]
+        : []),
     ]),
   ]
 }

@@ -14,9 +14,10 @@ const term = (app: string) => ({
   labelSelector: { matchLabels: { app } },
 })
 const avoid = (app: string) => ({ affinity: { podAntiAffinity: { [required]: [term(app)] } } })
-const spread = (whenUnsatisfiable: string) => ({
-  topologySpreadConstraints: [{ ...term('vcluster-etcd'), maxSkew: 1, whenUnsatisfiable }],
+const spread = (whenUnsatisfiable: string, limits = {}) => ({
+  topologySpreadConstraints: [{ ...term('vcluster-etcd'), maxSkew: 1, whenUnsatisfiable, ...limits }],
 })
+const requireSpread = (limits = {}) => spread('DoNotSchedule', limits)
 const pools = (...values: string[]) => ({
   affinity: {
     nodeAffinity: {
@@ -50,6 +51,10 @@ test.each([
   ['a node selector', {}, inPool, 'etcd: nodes'],
   ['fewer pools', pools('a', 'b'), pools('a'), 'etcd: nodes'],
   ['a removed toleration', tolerating, {}, 'etcd: nodes'],
+  ['a smaller skew', requireSpread({ maxSkew: 2 }), requireSpread(), 'etcd: apart'],
+  ['more domains', requireSpread(), requireSpread({ maxSkew: 2, minDomains: 3 }), 'etcd: apart'],
+  ['a larger skew', requireSpread(), requireSpread({ maxSkew: 2 }), ''],
+  ['no minimum of domains', requireSpread({ minDomains: 3 }), requireSpread(), ''],
   ['a preferred spread', {}, spread('ScheduleAnyway'), ''],
   ['removed rules', { ...inPool, ...avoid('vcluster-etcd') }, {}, ''],
   ['more pools', inPool, pools('a', 'b'), ''],

@@ -203,18 +203,25 @@ function listStricterPodRules(
       !otherWorkloads.some(({ podLabels }) => matchesLabelSelector(labelSelector, podLabels))
     // Two selectors of the same replicas, such as with and without the release, have the same effect.
     const identify = (term: JsonObject): string =>
-      JSON.stringify(
-        separatesReplicas(term) ? [term['topologyKey'], term['maxSkew'], term['minDomains']] : term,
-      )
-    const oldTerms = new Set(listTerms(oldWorkload).map(identify))
+      JSON.stringify(separatesReplicas(term) ? [term['topologyKey']] : omitSpreadLimits(term))
+    const oldTermsById = groupItems(listTerms(oldWorkload), identify)
     return listTerms(newWorkload)
-      .filter((term) => !oldTerms.has(identify(term)))
+      .filter((term) => !oldTermsById.get(identify(term))?.some((old) => isAsLoose(term, old)))
       .map((term) => ({
         kind: separatesReplicas(term) ? 'apart' : 'other-pods',
         keys,
         topologyKey: read.string(term, ['topologyKey']),
       }))
   })
+}
+
+const omitSpreadLimits = ({ maxSkew: _skew, minDomains: _domains, ...rest }: JsonObject): JsonObject => rest
+
+/** Compares the limits of two topology spreads. An affinity has none, and so passes. */
+function isAsLoose(term: JsonObject, oldTerm: JsonObject): boolean {
+  const getIncrease = (key: string): number =>
+    (read.number(term, [key]) ?? 1) - (read.number(oldTerm, [key]) ?? 1)
+  return getIncrease('maxSkew') >= 0 && getIncrease('minDomains') <= 0
 }
 
 /** Names the pods that share a node according to the host facts, if a new rule is to separate them. */
