@@ -5,6 +5,7 @@ import { addsSecretToCommittableFile, createUpgradedFile } from '../../repositor
 import { type ChangeDetails, buildChangeDetails, planUpgrade } from '../plan/change.ts'
 import { toPlanJson, type PlanJson } from '../plan/json.ts'
 import { type LoadedChange, loadChange } from '../plan/load-change.ts'
+import { describeEditsByHand } from '../plan/manual-edit.ts'
 import type { PlanChangeOptions } from '../plan/options.ts'
 import { type ReleaseReplacement, toReplacementJson, detectReleaseReplacement } from '../plan/replacement.ts'
 import { describeChangedValue } from '../plan/repositories-report.ts'
@@ -162,6 +163,7 @@ async function rewriteRunningFile(
   const fellBackToValuesFile = newFile.kind === 'values'
   if (fellBackToValuesFile) {
     io.err('The values cannot be changed where they are in the file, so only the values are printed.\n')
+    if (runningFileText !== null) io.err(`${toPrintableLine(describeEditsByHand(change, step.values))}\n`)
     return { ok: true, text }
   }
   const fileName = sources[0]?.name ?? ''

@@ -15,6 +15,7 @@ import { type PlanReportWarning, type Plan, type PlanInput, buildPlan } from '..
 import {
   type ChangedFile,
   compareInstallers,
+  createUpgradedFile,
   mergePreservedValues,
   type InstallerReport,
   isHarmful,
@@ -26,6 +27,7 @@ import { buildTeamPolicyForRelease } from '../lint/check-values.ts'
 import type { LoadedChange } from './load-change.ts'
 import { listFilesForPlanCommands } from './input-files.ts'
 import { completeInstallerDetails, listLostObjectEffects, readInstallerInputs } from './installer-change.ts'
+import { buildManualEditBlocks } from './manual-edit.ts'
 import { buildSaveValuesBlocks } from './save-files.ts'
 import { getInputName } from '../input/read-input.ts'
 import { describeHowToFetch } from '../input/built-in-charts.ts'
@@ -114,7 +116,7 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedUpgrade>
     ...listInstallerFieldEffects(installerReport).filter(({ severity }) => severity === 'error'),
   ]
 
-  const plan = buildPlan({
+  const input: PlanInput = {
     config: change.config,
     runningRelease: change.runningRelease,
     newRelease,
@@ -132,8 +134,33 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedUpgrade>
     buildSaveFilesBlocks: buildSaveValuesBlocks,
     harmfulFileEffects,
     describeHowToFetch,
-  })
+  }
+  const plan = await replanIfFileIsUnwritable(change, input, buildPlan(input))
   return { plan, newRelease, requiredMigrations, installerReport }
+}
+
+/** `--values` prints only the values then, which must not be saved as a HelmRelease or an Application. */
+async function replanIfFileIsUnwritable(change: LoadedChange, input: PlanInput, plan: Plan): Promise<Plan> {
+  const copies = await Promise.all(
+    plan.files
+      .filter(({ isWholeInstallerFile }) => isWholeInstallerFile)
+      .map(({ state: { catalog, overrides } }) =>
+        createUpgradedFile(change.runningSide.file, {
+          releaseName: change.config.release.name,
+          catalog,
+          values: overrides,
+        }),
+      ),
+  )
+  if (copies.every(({ kind }) => kind === 'file')) return plan
+  return buildPlan({
+    ...input,
+    mustEditByHand: true,
+    buildSaveFilesBlocks: (files) => [
+      ...buildSaveValuesBlocks(files),
+      ...buildManualEditBlocks(change, files),
+    ],
+  })
 }
 
 /**

@@ -100,6 +100,8 @@ export interface PlanInput {
   readonly hasLegacyValuesFormat?: boolean
   /** Whether the plan has the user's HelmRelease, Application or Terraform file. */
   readonly hasInstallerFile?: boolean
+  /** We cannot write the values into that file, so the plan creates plain values files to copy from. */
+  readonly mustEditByHand?: boolean
   readonly files?: InputFiles
   /** The patch for each upgrade, by upgrade ID. Set if the plan edits the user's files in place. */
   readonly patchesByUpgradeId?: ReadonlyMap<string, UpgradePatch>

@@ -14,13 +14,15 @@ import type { PlanFile, PlanInput } from './input.ts'
  * such as `helmrelease-0.31.yaml`. Otherwise, the new file is a values file, such as `values-0.31.yaml`.
  */
 export function planFileForState(input: PlanInput, state: RenderedRelease): PlanFile {
-  const installerFileName = input.hasInstallerFile ? getUsualInstallerFileName(input.installer) : undefined
+  const installerFileName =
+    input.hasInstallerFile && !input.mustEditByHand ? getUsualInstallerFileName(input.installer) : undefined
   const [stem = 'values', extension = 'yaml'] = installerFileName?.split('.') ?? []
-  // Terraform reads every `.tf` file of its folder, and would find the same resource twice.
-  const ending = extension === 'tf' ? 'tf.txt' : extension
-  const name = chooseUnusedFilePath(input, `${stem}-${getChartMinor(state)}`, ending)
+  const name = chooseUnusedFilePath(input, `${stem}-${getChartMinor(state)}`, toExtensionOfCopy(extension))
   return { name, state, isWholeInstallerFile: installerFileName !== undefined }
 }
+
+/** Terraform reads every `.tf` file of its folder, and would find the same resource twice. */
+export const toExtensionOfCopy = (extension: string): string => (extension === 'tf' ? 'tf.txt' : extension)
 
 /** Returns a name such as `helmrelease.yaml`, or undefined if the installer has no installer file. */
 export function getUsualInstallerFileName(

@@ -28,6 +28,7 @@ import { addGuardsAndRemoveRepeats } from './steps/finish-steps.ts'
 import { buildDigestReplacementSteps } from './steps/image-steps.ts'
 import { findNewHostChecks, buildPreparationSteps } from './steps/preparations.ts'
 import { shortenRestartOnlyPlan } from './restart-only.ts'
+import { scalesToZero } from '../runbook/write.ts'
 import { mergeUpgradesIntoTables } from './table.ts'
 import { findAutomaticCorrections } from './automatic-corrections.ts'
 import { switchesToOrFromGuessedHostVersion } from '../../core/cluster/changes/release-versions.ts'
@@ -38,6 +39,7 @@ export { renderReleaseWithExactChart } from '../../core/cluster/running-changes.
 export type { RunbookBlock, RunbookCommandBlock } from '../runbook/write.ts'
 export { countRequiredUpgrades, describePlanRestarts } from './restarts.ts'
 export { doesCommandTakeValuesFile, getDefaultInstallerFileName } from './files.ts'
+export { toExtensionOfCopy } from './new-files.ts'
 export { isRecoveryStep } from './recovery/recovery-steps.ts'
 export { collectAddedFindings, type PlanReportWarning } from './findings.ts'
 export type { UpgradePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
@@ -63,6 +65,8 @@ export interface Plan {
   readonly stepsForDisplay: readonly PlanStep[]
   /** The change at most restarts pods, so `stepsForDisplay` is short, and its backup optional. */
   readonly isRestartOnly?: boolean
+  /** `stepsForDisplay` requires a backup that stops the control plane. */
+  readonly doesBackupStopApi?: boolean
   /** The upgrades to intermediate versions, if any. */
   readonly intermediateUpgrades: readonly IntermediateUpgrade[]
   /** The upgrades that the steps make, in order; none if the change is blocked. */
@@ -265,6 +269,10 @@ function completePlanWithUpgrades(
   // corrections. The remaining upgrades of Kubernetes each set their own version.
   const neededCorrectionSteps = isMainUpgradeEmpty ? [] : correctionSteps
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
+  const clusterSteps = buildUpgradeAndRecoverySteps(input, upgrades)
+  const doesBackupStopApi = clusterSteps.some(
+    ({ isBackup, isOptional, blocks }) => isBackup && !isOptional && scalesToZero(blocks),
+  )
   const allSteps = [
     ...buildCountPodsSteps(input, upgrades),
     ...buildUncheckedUpgradeSteps(input),
@@ -275,8 +283,8 @@ function completePlanWithUpgrades(
     ...fixByHandSteps,
     ...neededCorrectionSteps,
     ...buildDigestReplacementSteps(input, upgradedStates),
-    ...buildPreparationSteps(input, upgrades, newHostChecks),
-    ...buildUpgradeAndRecoverySteps(input, upgrades),
+    ...buildPreparationSteps(input, upgrades, newHostChecks, { doesBackupStopApi }),
+    ...clusterSteps,
   ]
   // A table shows one set of commands for several upgrades, which does not work if each has its own Git
   // patch.
@@ -291,6 +299,7 @@ function completePlanWithUpgrades(
     files: filesToCreate,
     newHostChecks,
     isRestartOnly: shortSteps !== null,
+    doesBackupStopApi: doesBackupStopApi && shortSteps === null,
     steps: addGuardsAndRemoveRepeats(input, allSteps),
     stepsForDisplay: addGuardsAndRemoveRepeats(input, stepsForDisplay),
   }

@@ -1,8 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import type { EffectId } from '../../core/cluster/changes/effect-kinds.ts'
 import { describeVolumeCondition } from '../../core/cluster/changes/headline.ts'
-import { matchesProgramCall } from '../../core/text/shell/command.ts'
-import { listProgramCalls } from '../runbook/write.ts'
+import { scalesToZero } from '../runbook/write.ts'
 import type { PlannedUpgrade, PlanStep } from './input.ts'
 import { isRecoveryStep } from './recovery/recovery-steps.ts'
 
@@ -76,8 +75,5 @@ function describeWhatRestarts(
 /** Checks whether a required step scales the control plane down, as a snapshot of its volume does. */
 function stopsControlPlane({ steps }: PlanToDescribe): boolean {
   const requiredSteps = steps.filter((step) => !step.isOptional && !isRecoveryStep(step))
-  const programCalls = requiredSteps.flatMap((step) => listProgramCalls(step.blocks))
-  return programCalls.some(
-    (call) => matchesProgramCall(call, 'kubectl scale') && call.text.includes('--replicas=0'),
-  )
+  return requiredSteps.some(({ blocks }) => scalesToZero(blocks))
 }

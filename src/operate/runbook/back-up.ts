@@ -34,10 +34,12 @@ import {
   type RunbookSection,
   runbookBlock,
   buildGetIfExistsCommand,
+  scalesToZero,
 } from './write.ts'
 import { buildSqliteFileRestoreBlocks } from './stores/sqlite-file.ts'
 import { chooseChartLabelSource } from './deployed-version.ts'
-import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
+import { hasPrivateNodes, valuePaths } from '../../core/cluster/topology/paths.ts'
+import { read } from '../../core/text/values/tree.ts'
 import { listOtherEtcdServers } from '../../core/cluster/topology/store-flags.ts'
 
 // The runbook's sections on backup and restore. This file chooses the procedure that fits the backing store;
@@ -119,6 +121,7 @@ export function buildDataBackupBlocks(context: RunbookContext): readonly Runbook
   const blocks = [
     ...explainOtherStore(context),
     ...explainMissingSnapshot(context),
+    ...(scalesToZero(storeBlocks) ? warnAboutOrderedReady(context) : []),
     ...addPauseIfNeeded(context, storeBlocks),
   ]
 
@@ -130,6 +133,17 @@ export function buildDataBackupBlocks(context: RunbookContext): readonly Runbook
     )
   }
   return [...blocks, ...explainBackupLimits(context)]
+}
+
+function warnAboutOrderedReady({ topology, view }: RunbookContext): readonly RunbookBlock[] {
+  const policyPath = [...valuePaths.controlPlaneStatefulSet, 'scheduling', 'podManagementPolicy']
+  const needsQuorum = topology.store === 'embedded-etcd' && topology.controlPlaneReplicas > 1
+  if (!needsQuorum || read.string(view.effectiveValues, policyPath) !== 'OrderedReady') return []
+  return [
+    runbookBlock.warning(
+      t`With OrderedReady, embedded etcd may not start again after this backup, because only the first member starts, and waits for a quorum. Run the backup only once podManagementPolicy is Parallel.`,
+    ),
+  ]
 }
 
 /** Returns only the backup of the store, without the values and certificates. */

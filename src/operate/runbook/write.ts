@@ -4,6 +4,7 @@ import { findHelmRecordNamespace } from '../../core/exchange/installers/tools.ts
 import type { InstallerStep } from '../../core/exchange/installers/shared/operations.ts'
 import {
   buildShellCommand,
+  matchesProgramCall,
   type PrintedCommand,
   type CommandPart,
   type ProgramCall,
@@ -161,6 +162,12 @@ export const runbookBlock = {
     ...(note === undefined ? {} : { note }),
   }),
 }
+
+/** Checks whether the commands scale the control plane down, as a snapshot of its volume does. */
+export const scalesToZero = (blocks: readonly RunbookBlock[]): boolean =>
+  listProgramCalls(blocks).some(
+    (call) => matchesProgramCall(call, 'kubectl scale') && call.text.includes('--replicas=0'),
+  )
 
 /** Turns the commands of an installer's step into a block, with their title if they have one. */
 export const buildInstallerCommandBlock = ({ title, commands, note }: InstallerStep): RunbookBlock =>

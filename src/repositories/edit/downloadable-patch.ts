@@ -1,4 +1,4 @@
-import type { UpgradePatch } from '../../operate/plan/plan.ts'
+import { toExtensionOfCopy, type UpgradePatch } from '../../operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../trace/files/identify.ts'
 import type { ChangedFile } from './report/markdown.ts'
@@ -42,9 +42,6 @@ export function createGitPatch(
   }
 }
 
-/** Matches the position before an extension such as `.yaml`. */
-const beforeExtensionPattern = /(?=\.\w+$)/
-
 /**
  * Offers the whole new text of a pasted file, because no Git patch would fit. The user replaces the text by
  * hand. The pasted file is the only one in `changedFiles`.
@@ -54,7 +51,9 @@ export function createPastedFileReplacement(
   nameSuffix: string,
 ): PatchWithUsage {
   const [pastedFile] = changedFiles
-  const name = pastedFile?.name.replace(beforeExtensionPattern, nameSuffix) ?? ''
+  const addSuffix = (_: string, extension: string): string => `${nameSuffix}.${toExtensionOfCopy(extension)}`
+  const pastedName = pastedFile?.name ?? ''
+  const name = nameSuffix === '' ? pastedName : pastedName.replace(/\.(\w+)$/, addSuffix)
   const instructions = [t`Replace the text that you pasted with ${name} from the download.`]
   return {
     patch: { name, text: pastedFile?.after ?? '', files: changedFiles },

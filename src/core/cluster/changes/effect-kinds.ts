@@ -361,6 +361,10 @@ const kindsByGroup = {
     'claims-pending': warning(
       () => t`New claims that name a storage class of the host cluster stay Pending.`,
     ),
+    'claims-not-synced': warning(
+      () =>
+        t`Claims of other storage classes are no longer synced: new ones stay Pending, and existing ones cannot grow.`,
+    ),
     'metrics-removed': warning(
       () => t`The metrics API is removed: kubectl top and autoscaling on CPU or memory stop.`,
     ),

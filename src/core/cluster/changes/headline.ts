@@ -152,6 +152,7 @@ export function buildChangeHeadline(
   rows: readonly ChangedValueRow[],
   effects: readonly ChangeEffect[],
   upgradeCount: number | null = 1,
+  { doesBackupStopApi = false } = {},
 ): WorstEffectTexts {
   const [worstRow] = rows
   const detail = worstRow?.explanation ?? ''
@@ -161,7 +162,8 @@ export function buildChangeHeadline(
   const title =
     rejectedCount > 0
       ? describeRejections(rejectedCount, effects)
-      : (findSeriousConsequenceTitle(rows, effects) ?? describeRestarts(effects, upgradeCount))
+      : (findSeriousConsequenceTitle(rows, effects) ??
+        describeRestarts(effects, upgradeCount, { doesBackupStopApi }))
   if (rejectedCount === 0 && hasEffect(effects, 'upgrade-not-checked'))
     return { title: `${t`Not fully checked`}. ${title}`, shortTitle: t`Not fully checked`, detail }
   return { title, shortTitle: title, detail }
@@ -270,10 +272,15 @@ function isRestartEffect(effect: ChangeEffect): boolean {
 }
 
 /** Says what restarts. The change must be one that causes no damage and is not rejected. */
-function describeRestarts(effects: readonly ChangeEffect[], upgradeCount: number | null): string {
+function describeRestarts(
+  effects: readonly ChangeEffect[],
+  upgradeCount: number | null,
+  { doesBackupStopApi }: { readonly doesBackupStopApi: boolean },
+): string {
   if (hasEffect(effects, 'resumed')) return t`The control plane starts again`
   const restartEffect = effects.find(isRestartEffect)
-  if (!restartEffect || restartEffect.name === 'no-restart') return t`Nothing restarts`
+  if (!restartEffect || restartEffect.name === 'no-restart')
+    return doesBackupStopApi ? t`The API is unavailable during the backup` : t`Nothing restarts`
   // Without a host cluster, vCluster runs as a service on each machine.
   if (restartEffect.name === 'services-restart') return t`The machines restart one at a time`
 
@@ -282,12 +289,13 @@ function describeRestarts(effects: readonly ChangeEffect[], upgradeCount: number
   const mayStrandPod = effects.some(({ mayStopApi }) => mayStopApi)
   const isRollingRestart = restartEffect.name === 'rolling' || restartEffect.name === 'etcd-rolling'
   // Even a rolling restart interrupts the API if etcd is unavailable meanwhile.
-  if (isRollingRestart && !hasEffect(effects, 'etcd-perhaps-away')) {
+  if (isRollingRestart && !doesBackupStopApi && !hasEffect(effects, 'etcd-perhaps-away')) {
     return mayStrandPod
       ? t`${restarts}, the API is at risk unless each pod can reach its volume`
       : t`${restarts}, the API stays available`
   }
   if (mayStrandPod) return t`${restarts}, the API returns only if each pod can reach its volume`
+  if (isRollingRestart && doesBackupStopApi) return t`${restarts}, the API is unavailable during the backup`
   if (isRollingRestart) return t`${restarts}, the API may be unavailable meanwhile`
   return (upgradeCount ?? 1) > 1
     ? t`${restarts}, the API is unavailable during each`

@@ -124,7 +124,7 @@ function buildCorrectionStep(
  *   file instead of listing each change.
  */
 export function buildMigrationSteps(
-  { migrationMessages = [], newRelease }: PlanInput,
+  { migrationMessages = [], newRelease, mustEditByHand }: PlanInput,
   migratedFileName?: string,
 ): readonly PlanStep[] {
   if (migrationMessages.length === 0) return []
@@ -132,7 +132,9 @@ export function buildMigrationSteps(
   const blocks = migratedFileName
     ? [
         runbookBlock.text(
-          t`${migratedFileName} has them migrated. After the last upgrade, keep it in place of your file.`,
+          mustEditByHand
+            ? t`${migratedFileName} has them migrated. Edit your file to match, but only in the upgrade that names it.`
+            : t`${migratedFileName} has them migrated. After the last upgrade, keep it in place of your file.`,
         ),
       ]
     : runbookBlock.list(migrationMessages)

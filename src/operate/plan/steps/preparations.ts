@@ -47,6 +47,7 @@ export function buildPreparationSteps(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
   hostChecks: readonly HostCheck[],
+  { doesBackupStopApi = false } = {},
 ): readonly PlanStep[] {
   return [
     buildCheckWhatRunsStep(input),
@@ -54,7 +55,7 @@ export function buildPreparationSteps(
     ...buildVolumeCheckSteps(input, upgrades),
     ...buildMirrorSteps(input, upgrades),
     ...buildPermissionSteps(input, upgrades),
-    ...buildMaintenanceWindowSteps(upgrades),
+    ...buildMaintenanceWindowSteps(upgrades, { doesBackupStopApi }),
   ]
 }
 
@@ -186,17 +187,24 @@ function buildCreateSecretBlocks({ requiredObject, help }: HostCheck): readonly 
 }
 
 /** Returns the step that asks for a maintenance window; empty if the API is known to stay available. */
-function buildMaintenanceWindowSteps(upgrades: readonly PlannedUpgrade[]): readonly PlanStep[] {
+function buildMaintenanceWindowSteps(
+  upgrades: readonly PlannedUpgrade[],
+  { doesBackupStopApi }: { readonly doesBackupStopApi: boolean },
+): readonly PlanStep[] {
   const maintenanceWindowStepId = 'choose-the-time'
   const effects = upgrades.filter(({ isOptional }) => !isOptional).flatMap((upgrade) => upgrade.effects)
   // Each effect lists the IDs of the steps that prepare for it. An outage of the API lists this step.
   const outages = effects.filter(({ remedySteps }) => remedySteps.includes(maintenanceWindowStepId))
-  if (outages.length === 0) return []
+  if (outages.length === 0 && !doesBackupStopApi) return []
   // The effect `etcd-perhaps-away` means that the API goes down if etcd restarts, which is not certain.
   const dependsOnEtcdRestart = outages.every(({ name }) => name === 'etcd-perhaps-away')
-  const text = dependsOnEtcdRestart
-    ? t`The API is unavailable if etcd restarts. Workloads keep running.`
-    : t`The API is unavailable during each upgrade. Workloads keep running.`
+  let text = t`The API is unavailable during each upgrade. Workloads keep running.`
+  if (outages.length === 0) text = t`The API is unavailable during the backup. Workloads keep running.`
+  else if (dependsOnEtcdRestart) {
+    text = doesBackupStopApi
+      ? t`The API is unavailable during the backup, and if etcd restarts. Workloads keep running.`
+      : t`The API is unavailable if etcd restarts. Workloads keep running.`
+  }
   return [
     { id: maintenanceWindowStepId, title: t`Choose a maintenance window`, blocks: [runbookBlock.text(text)] },
   ]

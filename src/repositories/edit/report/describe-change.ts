@@ -80,7 +80,9 @@ function describeWorstEffect(
   // The values that we can read may look harmless, while those that we cannot read do harm.
   const hasUnreadableValues = unreadableValuesNotes.length > 0
   if (hasUnreadableValues && !areValuesHarmful) return t`The effect cannot be determined from these files`
-  return buildChangeHeadline(changedValueRows, effects, countRequiredUpgrades(plan) || null).title
+  return buildChangeHeadline(changedValueRows, effects, countRequiredUpgrades(plan) || null, {
+    doesBackupStopApi: plan.doesBackupStopApi === true,
+  }).title
 }
 
 /** Returns the note for a group of changed settings with the same effect. The note may be empty. */

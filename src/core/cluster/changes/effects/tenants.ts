@@ -1,5 +1,5 @@
 import { supportsSetting } from '../../../chart/catalog/fields.ts'
-import type { JsonObject, Path } from '../../../text/json.ts'
+import { isEmptyValue, type JsonObject, type Path } from '../../../text/json.ts'
 import { isSameJson, getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { findEnabledSleepSection } from '../../topology/sleep.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
@@ -41,6 +41,14 @@ const sectionEffects: readonly SectionEffect[] = [
       'priorityClasses',
     ]),
     isTriggered: isClassSyncStartedOrNarrowed,
+  },
+  {
+    effectId: 'claims-not-synced',
+    sections: ['sync.fromHost.storageClasses'],
+    isTriggered: (runningRelease, newRelease, section) =>
+      hasClassSelector(newRelease, section) &&
+      isEnabled(newRelease, 'sync.toHost.persistentVolumeClaims') &&
+      isClassSyncStartedOrNarrowed(runningRelease, newRelease, section),
   },
   // New volume claims that name a storage class of the host cluster stay Pending.
   { effectId: 'claims-pending', sections: ['sync.toHost.storageClasses'], isTriggered: isTurnedOn },
@@ -194,6 +202,11 @@ function isClassSyncStartedOrNarrowed(
     )
   )
 }
+
+const hasClassSelector = ({ effectiveValues }: RenderedRelease, section: string): boolean =>
+  Object.values(read.object(effectiveValues, splitDottedPath(`${section}.selector`))).some(
+    (requirements) => !isEmptyValue(requirements),
+  )
 
 function hasNewRequiredLabel(
   runningRelease: RenderedRelease,
