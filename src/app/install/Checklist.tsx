@@ -16,6 +16,7 @@ import { Prose } from '../../ui/Prose.tsx'
 import { addConfirmedCheck, removeConfirmedCheck, needsConfirmation } from '../base/form/confirmed-checks.ts'
 import {
   canHostFactsProve,
+  describeClassToCreate,
   ebsDriverRuleId,
   isCheckConfirmed,
   isCreatedByInstall,
@@ -139,9 +140,11 @@ function RequirementRow({
       needsConfirmation(row.id, view) &&
       view.hostCheckResults.some(({ id, ruleId }) => id === row.id && ruleId !== undefined),
   )
-  const isClassToCreate = useWizard(({ view }) =>
-    view.manualHostChecks.some((check) => check.id === row.id && offersClassManifest(check)),
-  )
+  const classAdvice = useWizard(({ view }) => {
+    const check = view.manualHostChecks.find(({ id }) => id === row.id)
+    return check && offersClassManifest(check) ? describeClassToCreate(check) : null
+  })
+  const isClassToCreate = classAdvice !== null
   const hasRemedyFold = status !== 'found' && !isClassToCreate && row.remedies.length > 0
   return (
     <details open={status === 'missing' || isClassToCreate}>
@@ -151,7 +154,7 @@ function RequirementRow({
       <div className={styles['need']}>
         {proofText === null && <ScriptWithShellHint script={row.script} />}
         <p>{proofText ?? row.expectedOutput}</p>
-        {isClassToCreate && <CreateClassScripts remedies={row.remedies} />}
+        {isClassToCreate && <CreateClassScripts advice={classAdvice} remedies={row.remedies} />}
         {hasRemedyFold && <HostSetupCommands remedies={row.remedies} />}
         {canConfirm && status !== 'each' && (
           <label className={styles['confirm']}>
@@ -196,18 +199,21 @@ function getRequirementStatus(row: ChecklistRow, { view, config }: WizardState):
   return isCheckConfirmed(config, row.id) ? 'confirmed' : 'open'
 }
 
-function CreateClassScripts({ remedies }: Pick<ChecklistRow, 'remedies'>): React.JSX.Element {
+function CreateClassScripts({
+  advice,
+  remedies,
+}: Pick<ChecklistRow, 'remedies'> & { readonly advice: string }): React.JSX.Element {
   const scripts = remedies.flatMap(({ alternatives }) => alternatives)
   return (
     <>
+      <p>
+        {advice} {scripts.length > 1 && t`Run only the script that fits your cluster.`}{' '}
+        {t`"AlreadyExists" is fine: an existing class stays unchanged.`}
+      </p>
       {scripts.map(
         ({ fold, script }) =>
           fold && <FoldedScript key={fold.title} {...fold} text={joinScriptParts(script)} />,
       )}
-      <p>
-        {scripts.length > 1 && t`Run only the one that fits your cluster.`}{' '}
-        {t`"AlreadyExists" is fine: an existing class stays unchanged.`}
-      </p>
     </>
   )
 }

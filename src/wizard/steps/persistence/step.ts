@@ -63,8 +63,12 @@ const defineClaimRow = (persistencePath: string, when: ConfigCondition): FormRow
     {
       path: `${persistencePath}.volumeClaim.retentionPolicy`,
       title: 'Retention policy',
-      help: 'For "helm uninstall". Add --keep-pvc to "vcluster delete".',
+      help: 'Whether the volume is kept after "helm uninstall".',
       options: ['Retain', 'Delete'],
+      describeValue: ({ view }) =>
+        getDottedValue(view.effectiveValues, `${persistencePath}.volumeClaim.retentionPolicy`) === 'Delete'
+          ? null
+          : t`"vcluster delete" keeps it only with --keep-pvc.`,
     },
   ],
 })
