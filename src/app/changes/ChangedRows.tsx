@@ -11,6 +11,7 @@ import type { RunningChanges } from '../../wizard/summary/running-changes.ts'
 import { buildFindingKey, FindingCard } from '../base/components/FindingCard.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { openSummaryRowControl } from '../base/routing/open-control.ts'
+import { navigate } from '../base/routing/route.ts'
 import styles from './Changes.module.css'
 import { ChangeRow, WideRow } from './ChangeTable.tsx'
 import { Effects } from './Effects.tsx'
@@ -25,6 +26,7 @@ interface ChangedRowsProps {
 }
 
 export function ChangedRows({ analysis, changes, isInApply }: ChangedRowsProps): React.JSX.Element {
+  const openVersion = isInApply ? () => navigate('start') : focusTargetVersion
   return (
     <>
       {analysis.newRelease.helmRejections.length > 0 && (
@@ -38,7 +40,7 @@ export function ChangedRows({ analysis, changes, isInApply }: ChangedRowsProps):
           <ChangeRow
             key={id}
             title={title}
-            onOpen={id === versionRowId ? focusTargetVersion : openControl}
+            onOpen={id === versionRowId ? openVersion : openControl}
             lines={isMigration ? [] : lines}
             label={problem && formatEffectGroupTitle(problem.group, analysis.effects)}
           >
