@@ -136,9 +136,9 @@ export function buildDataBackupBlocks(context: RunbookContext): readonly Runbook
 }
 
 function warnAboutOrderedReady({ topology, view }: RunbookContext): readonly RunbookBlock[] {
-  const policyPath = [...valuePaths.controlPlaneStatefulSet, 'scheduling', 'podManagementPolicy']
+  const policy = read.string(view.effectiveValues, valuePaths.controlPlanePodManagement)
   const needsQuorum = topology.store === 'embedded-etcd' && topology.controlPlaneReplicas > 1
-  if (!needsQuorum || read.string(view.effectiveValues, policyPath) !== 'OrderedReady') return []
+  if (!needsQuorum || policy !== 'OrderedReady') return []
   return [
     runbookBlock.warning(
       t`With OrderedReady, embedded etcd may not start again after this backup, because only the first member starts, and waits for a quorum. Run the backup only once podManagementPolicy is Parallel.`,

@@ -2,6 +2,7 @@ import {
   adviseVersion,
   findOutdatedListDate,
   getAtPath,
+  isInSupport,
   isOnlyForNewClusters,
   type SupportStatus,
   getSupportStatus,
@@ -75,8 +76,8 @@ export function recommendChartMinor(config: Config): string {
 /** Returns null if even the best version has no support. */
 export function findRecommendedChart(config: Config): string | null {
   const chartId = recommendChartMinor(config)
-  const state = getSupportStatus(chartId, buildSupportQuery(config))?.state
-  return state === 'supported' || state === 'ending' ? chartId : null
+  const support = getSupportStatus(chartId, buildSupportQuery(config))
+  return support && isInSupport(support) ? chartId : null
 }
 
 /** Returns an empty text unless the release is held back. */

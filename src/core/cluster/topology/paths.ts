@@ -12,6 +12,7 @@ const etcdStatefulSet = `${backingStore}.etcd.deploy.statefulSet`
 export const valuePaths = {
   controlPlaneStatefulSet: splitDottedPath(statefulSet),
   controlPlanePriorityClass: splitDottedPath('controlPlane.statefulSet.scheduling.priorityClassName'),
+  controlPlanePodManagement: splitDottedPath(`${statefulSet}.scheduling.podManagementPolicy`),
   controlPlaneReplicas: splitDottedPath(`${statefulSet}.highAvailability.replicas`),
   leaseDuration: splitDottedPath(`${statefulSet}.highAvailability.leaseDuration`),
   renewDeadline: splitDottedPath(`${statefulSet}.highAvailability.renewDeadline`),

@@ -11,7 +11,6 @@ import { editValue, fix } from '../../engine/fixes.ts'
 // know the backing store, so they do not apply if several stores are enabled (`hiddenIfSeveralEnabled`).
 
 const maxShownValueLength = 40
-const controlPlanePolicyPath = [...valuePaths.controlPlaneStatefulSet, 'scheduling', 'podManagementPolicy']
 const etcdPolicyPath = [...valuePaths.etcdStatefulSet, 'scheduling', 'podManagementPolicy']
 
 export const podManagementRules: readonly Rule[] = [
@@ -78,13 +77,13 @@ export const podManagementRules: readonly Rule[] = [
 
 function checkEmbeddedEtcdPolicy({ topology, values }: RuleContext): readonly RawFinding[] {
   if (topology.store !== 'embedded-etcd') return []
-  if (read.string(values, controlPlanePolicyPath) !== 'OrderedReady') return []
+  if (read.string(values, valuePaths.controlPlanePodManagement) !== 'OrderedReady') return []
   return [
     {
-      paths: [controlPlanePolicyPath],
+      paths: [valuePaths.controlPlanePodManagement],
       message: t`With OrderedReady, embedded etcd cannot recover if several members are down.`,
       // Parallel is the chart default, so removing the setting is enough.
-      fix: fix.safe(t`Use Parallel`, editValue.unset(controlPlanePolicyPath)),
+      fix: fix.safe(t`Use Parallel`, editValue.unset(valuePaths.controlPlanePodManagement)),
     },
   ]
 }
@@ -104,7 +103,7 @@ function checkDeployedEtcdPolicy({ topology, values }: RuleContext): readonly Ra
 /** Lists the path of the policy for each StatefulSet that the chart creates. */
 function listRenderedPolicyPaths({ topology }: RuleContext): readonly Path[] {
   const policyPaths: Path[] = []
-  if (topology.controlPlaneKind === 'StatefulSet') policyPaths.push(controlPlanePolicyPath)
+  if (topology.controlPlaneKind === 'StatefulSet') policyPaths.push(valuePaths.controlPlanePodManagement)
   if (topology.hasEtcdStatefulSet) policyPaths.push(etcdPolicyPath)
   return policyPaths
 }
@@ -120,12 +119,12 @@ function checkPolicyName({ values }: RuleContext, path: Path): readonly RawFindi
 
 function checkPolicyOnDeployment({ topology, overrides }: RuleContext): readonly RawFinding[] {
   if (topology.controlPlaneKind !== 'Deployment') return []
-  if (getAtPath(overrides, controlPlanePolicyPath) === undefined) return []
+  if (getAtPath(overrides, valuePaths.controlPlanePodManagement) === undefined) return []
   return [
     {
-      paths: [controlPlanePolicyPath],
+      paths: [valuePaths.controlPlanePodManagement],
       message: t`The control plane is a Deployment, which has no podManagementPolicy.`,
-      fix: fix.safe(t`Remove the setting`, editValue.unset(controlPlanePolicyPath)),
+      fix: fix.safe(t`Remove the setting`, editValue.unset(valuePaths.controlPlanePodManagement)),
     },
   ]
 }
