@@ -1,3 +1,4 @@
+import { looksLikeEncodedBytes } from '../../core/cluster/secrets/index.ts'
 import {
   asList,
   asMap,
@@ -94,20 +95,29 @@ function readName(item: JsonObject, path: Path): string {
   return typeof name === 'string' && name !== '' && formatValue(name) !== null ? name : ''
 }
 
+/** Masking goes by names and known formats, but a variable or the values of a chart can have any name. */
+function mayHoldUnmaskedSecret([key]: Path, value: Json | undefined): boolean {
+  if (key === 'values' || key === 'bundle') return true
+  return key === 'value' && typeof value === 'string' && value.split(/[^\w+/-]/).some(looksLikeEncodedBytes)
+}
+
 function describeItem(oldItem: Item | undefined, newItem: Item | undefined): ChangeLine | null {
   const title = (newItem ?? oldItem)?.name ?? ''
-  const describeAt = (path: Path) =>
-    describeValues(getAtPath(oldItem?.masked ?? {}, path), getAtPath(newItem?.masked ?? {}, path), {
-      isEmptyTextSet: path.join() === 'value',
-    })
+  const describeAt = (path: Path) => {
+    const [before, after] = [oldItem, newItem].map((item) => getAtPath(item?.masked ?? {}, path))
+    if (mayHoldUnmaskedSecret(path, before) || mayHoldUnmaskedSecret(path, after)) return null
+    return describeValues(before, after, { isEmptyTextSet: path.join() === 'value' })
+  }
   if (!oldItem || !newItem) {
     const values = mainPaths.map(describeAt).find((found) => found && found.before !== null)
     return { title, ...(values ?? { before: null, after: oldItem ? t`Removed` : t`Added` }) }
   }
 
+  // The keys of a whole new part, such as `valueFrom`, would each read "Not set".
+  const isInBoth = ([key = '']: Path): boolean => key in oldItem.value && key in newItem.value
   const parts = diffValues(oldItem.value, newItem.value).map(({ path }) => ({
     path,
-    values: describeAt(path),
+    values: path.length === 1 || isInBoth(path) ? describeAt(path) : null,
   }))
   if (parts.length === 0) return null
   const visibleParts = parts.filter(({ values }) => values && values.before !== null)

@@ -172,6 +172,22 @@ test.each<{ path: string; before: Json; after: Json; lines: string }>([
     lines: 'cert-manager v1.14.0 → v1.16.0 Also changed: values',
   },
   {
+    path: env,
+    before: [variable('HEADERS', 'team=9f8e7d6c5b4a392817'), variable('PGPASSWORD', 'x7-Kq2-w0rd')],
+    after: [
+      variable('HEADERS', ''),
+      { name: 'PGPASSWORD', valueFrom: { secretKeyRef: { name: 'db', key: 'password' } } },
+      variable('HOOK', 'https://a.example/9f8e7d6c5b4a392817'),
+    ],
+    lines: 'HEADERS, PGPASSWORD (valueFrom, value) Changed; HOOK Added',
+  },
+  {
+    path: charts,
+    before: [helmChart('v1', 'serial: a1')],
+    after: [helmChart('v1', 'serial: b2')],
+    lines: 'cert-manager (values) Changed',
+  },
+  {
     path: charts,
     before: [helmChart('v1')],
     after: [helmChart('v1'), helmChart('v2', '', 'second')],
