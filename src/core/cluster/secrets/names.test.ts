@@ -54,6 +54,12 @@ test.each<[string, (word: string) => boolean, string, string]>([
     'abcd1 123456 abcdef abcde! abc␣123 abcDef ABCDef abcdEF',
   ],
   ['a licence', under('LICENSE'), 'abc new-w0rd ABCD-1234', 'accept Y MIT Apache-2.0 /etc/licence $LICENSE'],
+  [
+    'a licence that is no key',
+    under('APP_LICENSE'),
+    'accept-9f8e7d6c https://a.example/l?k=1 -----BEGIN␣LICENSE␣KEY-----',
+    'agree accept-silent enterprise license.txt https://a.example/LICENSE MIT␣License␣Copyright␣(c)␣2020',
+  ],
   ['the name of an object', looksLikeObjectName, 'a my-app.1 team/my-app', 'A -a a/ a/b/c a_b'],
   [
     'a key for a name',

@@ -265,16 +265,22 @@ const authMethodOrUrlPattern = /^(?:basic|digest|bearer|oidc|ldap|oauth2?|token|
 /** `tls.key` or `app-key`. */
 const lowerCaseNamePattern = /^[a-z._-]+$/
 
-/** Consent, an edition or an open licence, as in `LICENSE=accept`. */
-const publicLicencePattern =
-  /^(?:[01yn]|accept(?:ed)?|view|trial|basic|community|mit|(?:apache|bsd|[al]?gpl|mpl)-\d\S*)$/i
+const publicLicencePatterns = [
+  // Consent or an edition.
+  /^(?:[01yn]|agreed?|accept(?:ed|(?:-[a-z]+)*)|view|trial|basic|community|enterprise|free|oss)$/i,
+  // The name or the text of an open licence.
+  /^(?:mit|(?:apache|bsd|[al]?gpl|mpl)-\d\S*)$|\bCopyright\s/i,
+  // Where the licence is: `license.txt`, or a URL without a login or a query.
+  /^[\w-]+\.(?:txt|md|json|\w*lic)$|^https?:\/\/[\w./-]+$/,
+]
 
 /** Whether a value is harmless, although its name alone suggests a secret. */
 function doesValueDisproveName(name: string, value: string): boolean {
   if (authSuffixPattern.test(name)) return authMethodOrUrlPattern.test(value)
   // `appKey: /keys/app` and `appKey: app-key` only say where the key is stored.
   if (keyFileNamePattern.test(name)) return isFilePath(value) || lowerCaseNamePattern.test(value)
-  if (licenceVariablePattern.test(name)) return publicLicencePattern.test(value) || isFilePath(value)
+  if (licenceVariablePattern.test(name))
+    return publicLicencePatterns.some((pattern) => pattern.test(value)) || isFilePath(value)
   // `PWD` is also the working directory.
   if (name === 'PWD') return isFilePath(value)
   // The `proxy_pass` of nginx has a URL, and not a password.
