@@ -244,9 +244,11 @@ function findTlsFolderMount({ values }: RuleContext): JsonObject | undefined {
 /** Each file needs a name of its own there, and a volume with `items` has only the files that they name. */
 function canMoveIntoMount(context: RuleContext, mount: JsonObject): boolean {
   const { values } = context
+  // With a subpath, the mount may be a single file.
+  if (mount['subPath'] || mount['subPathExpr']) return false
   const volume = read.objectList(values, valuePaths.addVolumes).find(({ name }) => name === mount['name'])
-  const listedNames = ['secret', 'configMap']
-    .flatMap((source) => read.list(volume, [source, 'items']))
+  const listedNames = [volume, ...read.list(volume, ['projected', 'sources'])]
+    .flatMap((source) => ['secret', 'configMap'].flatMap((kind) => read.list(source, [kind, 'items'])))
     .map((item) => read.string(item, ['path']))
   const filePaths = [...new Set(listCertificateFiles(context).map(({ filePath }) => filePath))]
   const isAvailable = (name: string): boolean =>

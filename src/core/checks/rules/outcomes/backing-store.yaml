@@ -47,6 +47,8 @@ db-tls-not-mounted:
   - [{<<: *db, db.caFile: /ca.crt, addVolumes: [{name: own}], addVolumeMounts: [{name: own, mountPath: /etc/db-tls/}]}, {fixes: [{db.caFile: /etc/db-tls/ca.crt}]}]
   - [{<<: [*db, *dbSecret], db.caFile: /ca/tls.crt, db.certFile: /etc/db-tls/tls.crt}, {fixes: []}]
   - [{<<: [*db, *dbSecret], db.caFile: /ca.crt, addVolumes: [{name: db-tls, secret: {secretName: a, items: [{key: a, path: root.pem}]}}]}, {fixes: []}]
+  - [{<<: [*db, *dbSecret], db.caFile: /ca.crt, addVolumes: [{name: db-tls, projected: {sources: [{secret: {name: a, items: [{key: a, path: root.pem}]}}]}}]}, {fixes: []}]
+  - [{<<: [*db, *dbSecret], db.caFile: /ca.crt, addVolumeMounts: [{name: db-tls, mountPath: /etc/db-tls, subPath: ca.crt}]}, {fixes: []}]
 db-tls-mount-unused:
   - [{<<: [*db, *dbSecret]}, {at: addVolumeMounts addVolumes, fixes: [{addVolumes: ~, addVolumeMounts: ~}]}]
   - - {<<: *db, addVolumes: [{name: own}, {name: db-tls}], addVolumeMounts: [{name: db-tls, mountPath: /etc/db-tls}, {name: own, mountPath: /own}]}
