@@ -52,6 +52,25 @@ export function selectorToRequirements(selector: JsonObject): readonly LabelRequ
   return [...labelRequirements, ...termToRequirements(selector)]
 }
 
+/** Whether all labels that meet `known` meet `wanted` too. */
+export function implies(known: LabelRequirement, wanted: LabelRequirement): boolean {
+  if (known.key !== wanted.key) return false
+  const [knownValues, wantedValues] = [new Set(known.values), new Set(wanted.values)]
+  switch (`${known.operator} ${wanted.operator}`) {
+    case 'In In':
+      return known.values.every((value) => wantedValues.has(value))
+    case 'In NotIn':
+      return known.values.every((value) => !wantedValues.has(value))
+    case 'NotIn NotIn':
+      return wanted.values.every((value) => knownValues.has(value))
+    case 'In Exists':
+    case 'DoesNotExist NotIn':
+      return true
+    default:
+      return known.operator === wanted.operator && known.values.join() === wanted.values.join()
+  }
+}
+
 /** Formats requirements for the option `--selector` of kubectl: `disk=ssd,pool in (a,b)`. */
 export function formatLabelSelector(requirements: readonly LabelRequirement[]): string {
   return requirements.map(formatRequirement).join(',')

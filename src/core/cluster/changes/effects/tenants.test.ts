@@ -18,6 +18,10 @@ const on = (section: string): JsonObject => ({ [`${section}.enabled`]: true })
 const pool = (labels: JsonObject): JsonObject => ({ 'sync.fromHost.nodes.selector.labels': labels })
 const nodes = on('sync.fromHost.nodes')
 const classes = on('sync.fromHost.storageClasses')
+const classesIn = (...values: string[]): JsonObject => ({
+  ...classes,
+  'sync.fromHost.storageClasses.selector.matchExpressions': [{ key: 'a', operator: 'In', values }],
+})
 const security = (level: string): JsonObject => ({ 'policies.podSecurityStandard': level })
 const imported = { 'networking.replicateServices.fromHost': [{ from: 'a/db', to: 'b/db' }] }
 const configMap = (name: string, data = 'a'): string =>
@@ -46,6 +50,8 @@ test.each<[string, JsonObject, JsonObject, string[]]>([
     classes,
     [],
   ],
+  ['a wider expression', classesIn('x'), classesIn('x', 'y'), []],
+  ['a narrower expression', classesIn('x', 'y'), classesIn('x'), ['claims-not-synced', 'classes-deleted']],
   ['own classes on', {}, on('sync.toHost.storageClasses'), ['claims-pending']],
   ['a pool', {}, pool({ a: 'b' }), ['new-pods-only']],
   ['a pool of synced nodes', nodes, { ...nodes, ...pool({ a: 'b' }) }, ['nodes-deleted']],

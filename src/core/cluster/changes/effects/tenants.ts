@@ -1,6 +1,7 @@
 import { supportsSetting } from '../../../chart/catalog/fields.ts'
-import { isEmptyValue, type JsonObject, type Path } from '../../../text/json.ts'
+import type { JsonObject, Path } from '../../../text/json.ts'
 import { isSameJson, getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { implies, selectorToRequirements } from '../../needs/label-requirements.ts'
 import { findEnabledSleepSection } from '../../topology/sleep.ts'
 import { type ChangeEffect, createEffect } from '../effect.ts'
 import type { EffectId } from '../effect-kinds.ts'
@@ -46,7 +47,7 @@ const sectionEffects: readonly SectionEffect[] = [
     effectId: 'claims-not-synced',
     sections: ['sync.fromHost.storageClasses'],
     isTriggered: (runningRelease, newRelease, section) =>
-      hasClassSelector(newRelease, section) &&
+      listClassRequirements(newRelease, section).length > 0 &&
       isEnabled(newRelease, 'sync.toHost.persistentVolumeClaims') &&
       isClassSyncStartedOrNarrowed(runningRelease, newRelease, section),
   },
@@ -193,20 +194,14 @@ function isClassSyncStartedOrNarrowed(
 ): boolean {
   if (!isEnabled(newRelease, section)) return false
   if (!isEnabled(runningRelease, section)) return true
-  return (
-    hasNewRequiredLabel(runningRelease, newRelease, splitDottedPath(`${section}.selector.matchLabels`)) ||
-    hasNewRequiredExpression(
-      runningRelease,
-      newRelease,
-      splitDottedPath(`${section}.selector.matchExpressions`),
-    )
+  const oldRequirements = listClassRequirements(runningRelease, section)
+  return listClassRequirements(newRelease, section).some(
+    (wanted) => !oldRequirements.some((known) => implies(known, wanted)),
   )
 }
 
-const hasClassSelector = ({ effectiveValues }: RenderedRelease, section: string): boolean =>
-  Object.values(read.object(effectiveValues, splitDottedPath(`${section}.selector`))).some(
-    (requirements) => !isEmptyValue(requirements),
-  )
+const listClassRequirements = ({ effectiveValues }: RenderedRelease, section: string) =>
+  selectorToRequirements(read.object(effectiveValues, splitDottedPath(`${section}.selector`)))
 
 function hasNewRequiredLabel(
   runningRelease: RenderedRelease,
@@ -216,18 +211,6 @@ function hasNewRequiredLabel(
   const oldLabels = read.object(runningRelease.effectiveValues, labelsPath)
   const newLabels = read.object(newRelease.effectiveValues, labelsPath)
   return Object.keys(newLabels).some((key) => !isSameJson(oldLabels[key], newLabels[key]))
-}
-
-function hasNewRequiredExpression(
-  runningRelease: RenderedRelease,
-  newRelease: RenderedRelease,
-  expressionsPath: Path,
-): boolean {
-  const oldExpressions = read.list(runningRelease.effectiveValues, expressionsPath)
-  const newExpressions = read.list(newRelease.effectiveValues, expressionsPath)
-  return newExpressions.some(
-    (newExpression) => !oldExpressions.some((oldExpression) => isSameJson(oldExpression, newExpression)),
-  )
 }
 
 /**

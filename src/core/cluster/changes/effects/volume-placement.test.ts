@@ -53,6 +53,13 @@ test.each([
   ['a removed toleration', tolerating, {}, 'etcd: nodes'],
   ['a smaller skew', requireSpread({ maxSkew: 2 }), requireSpread(), 'etcd: apart'],
   ['more domains', requireSpread(), requireSpread({ maxSkew: 2, minDomains: 3 }), 'etcd: apart'],
+  ['a skew in quotes', requireSpread({ maxSkew: '3' }), requireSpread({ maxSkew: '1' }), 'etcd: apart'],
+  [
+    'a larger skew among more nodes',
+    requireSpread(),
+    requireSpread({ maxSkew: 2, nodeAffinityPolicy: 'Ignore' }),
+    'etcd: apart',
+  ],
   ['a larger skew', requireSpread(), requireSpread({ maxSkew: 2 }), ''],
   ['no minimum of domains', requireSpread({ minDomains: 3 }), requireSpread(), ''],
   ['a preferred spread', {}, spread('ScheduleAnyway'), ''],

@@ -4,7 +4,7 @@ import type { JsonObject, Path } from '../../../text/json.ts'
 import { groupItems } from '../../../text/values/group-by.ts'
 import { isSameJson, read } from '../../../text/values/tree.ts'
 import type { LabelRequirement } from '../../needs/check.ts'
-import { isNodeAffinityTooLarge, listNodeLabelAlternatives } from '../../needs/label-requirements.ts'
+import { implies, isNodeAffinityTooLarge, listNodeLabelAlternatives } from '../../needs/label-requirements.ts'
 import { valuePaths } from '../../topology/paths.ts'
 import { findPartSetting, identifyReleasePart } from '../../topology/resources/part-settings.ts'
 import { affinityListKeys } from '../../topology/scheduling/anti-affinity.ts'
@@ -142,24 +142,6 @@ function allowsAllOldNodes(oldPod: JsonObject, newRule: JsonObject): boolean {
 /** The pods have run before, which they can only do on Linux. */
 const linuxOnly: LabelRequirement = { key: 'kubernetes.io/os', operator: 'In', values: ['linux'] }
 
-function implies(known: LabelRequirement, wanted: LabelRequirement): boolean {
-  if (known.key !== wanted.key) return false
-  const [knownValues, wantedValues] = [new Set(known.values), new Set(wanted.values)]
-  switch (`${known.operator} ${wanted.operator}`) {
-    case 'In In':
-      return known.values.every((value) => wantedValues.has(value))
-    case 'In NotIn':
-      return known.values.every((value) => !wantedValues.has(value))
-    case 'NotIn NotIn':
-      return wanted.values.every((value) => knownValues.has(value))
-    case 'In Exists':
-    case 'DoesNotExist NotIn':
-      return true
-    default:
-      return known.operator === wanted.operator && known.values.join() === wanted.values.join()
-  }
-}
-
 /** Tolerations for a node's condition only set how long a pod stays on a failed node. */
 function dropsToleration(oldPod: JsonObject, newPod: JsonObject): boolean {
   const newTolerations = new Set(listTolerations(newPod).map((parts) => parts.join()))
@@ -219,9 +201,12 @@ const omitSpreadLimits = ({ maxSkew: _skew, minDomains: _domains, ...rest }: Jso
 
 /** Compares the limits of two topology spreads. An affinity has none, and so passes. */
 function isAsLoose(term: JsonObject, oldTerm: JsonObject): boolean {
-  const getIncrease = (key: string): number =>
-    (read.number(term, [key]) ?? 1) - (read.number(oldTerm, [key]) ?? 1)
-  return getIncrease('maxSkew') >= 0 && getIncrease('minDomains') <= 0
+  const { maxSkew = 1, minDomains = 1, labelSelector: _selector, ...options } = term
+  const { maxSkew: oldSkew = 1, minDomains: oldDomains = 1, labelSelector: _old, ...oldOptions } = oldTerm
+  if (maxSkew === oldSkew && minDomains === oldDomains) return true
+  // An option such as `nodeAffinityPolicy` changes what the limits count.
+  if (!isSameJson(options, oldOptions)) return false
+  return Number(maxSkew) >= Number(oldSkew) && Number(minDomains) <= Number(oldDomains)
 }
 
 /** Names the pods that share a node according to the host facts, if a new rule is to separate them. */
