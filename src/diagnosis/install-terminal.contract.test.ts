@@ -86,3 +86,14 @@ test.each([
 ])('the namespace is still missing in %j', (text) =>
   expect(diagnose(text)).toMatchObject({ recognizedMessage: { symptom: 'namespace-missing' } }),
 )
+
+test.each([
+  ['"$HOST_CONTEXT"', ''],
+  ['production', '--context=production'],
+])('after a command with the context %s, the next one has "%s"', (context, option) => {
+  const text = `$ kubectl get pods --namespace=team --context=${context}
+NAME    READY   STATUS    RESTARTS   AGE
+dev-0   0/1     Pending   0          9m`
+  const answer = JSON.stringify(diagnoseInput({ text, values: null, release: config.release }, referenceData))
+  expect(/--context=[\w$]+/.exec(answer)?.[0] ?? '').toBe(option)
+})

@@ -1,3 +1,4 @@
+import { kubeContextOptionsByProgram } from '../../operate/runbook/host-guard.ts'
 import type { ReleaseChart } from '../causes/release-chart.ts'
 import type { InstallerDetails } from '../../core/index.ts'
 import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts'
@@ -65,12 +66,6 @@ export interface CommandContext extends DiagnosedInstallation {
 
 /** Replaces the placeholders in one word of a template. */
 type WordFiller = (word: string) => string
-
-const kubeContextOptionsByProgram: Readonly<Record<string, string>> = {
-  kubectl: '--context',
-  helm: '--kube-context',
-  vcluster: '--context',
-}
 
 /** These options make etcdctl ask every member. A command for embedded etcd is printed without them. */
 const allMembersOptions = ['--cluster', '--endpoints=$MEMBERS']

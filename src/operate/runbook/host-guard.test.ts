@@ -35,6 +35,30 @@ test.each([
   }
 })
 
+test.each([
+  ['embedded SQLite', '0.36', 'helm'],
+  ['embedded SQLite', '0.22', 'vcluster'],
+  ['embedded SQLite', '0.30', 'argo-cd'],
+  ['deployed etcd', '0.36', 'flux'],
+  ['external etcd', '0.36', 'helm'],
+] as const)('%s on %s with %s: each call after the check names the context', async (store, chart, tool) => {
+  const { chapter } = await chaptersOf(store, chart, { cluster: { tool } })
+  const scripts = ['restore', 'lost-namespace', 'remove']
+    .flatMap((id) => chapter(id).all)
+    .flatMap((text) => text.split('the one in HOST_CONTEXT.').slice(1))
+  const calls = scripts
+    .flatMap((script) =>
+      script
+        .replaceAll(/\\\n/g, '')
+        .replaceAll(/(?<!trap )'[^'\n]*'/g, '')
+        .split(/(?=\b(?:kubectl|helm|vcluster|flux) [a-z])/)
+        .slice(1),
+    )
+    .map((call) => call.split(/\n| -- | > /)[0] ?? '')
+  expect(calls.length).toBeGreaterThan(10)
+  expect(calls.filter((call) => !/ --(?:kube-)?context="\$HOST_CONTEXT"/.test(call))).toEqual([])
+})
+
 test('no other chapter asks for the context, and neither do commands that name theirs', async () => {
   const asking = buildRunbook(await runbookCase('0.36', {})).sections.filter(({ blocks }) =>
     commandsIn(blocks).join().includes('HOST_CONTEXT'),

@@ -6,8 +6,11 @@ import {
   concatShellWords,
   matchesProgramCall,
   type ProgramCall,
+  type ShellOption,
   type ShellWord,
+  wordWithShellVariables,
 } from '../../core/text/shell/command.ts'
+import { appendOptionToCalls } from '../../core/text/shell/append-option.ts'
 import {
   assignShellVariable,
   joinCommandLines,
@@ -28,7 +31,8 @@ import {
 // Protects destructive commands from running in the wrong cluster. A guard is shell code that is put before
 // such commands, and stops them. There are two guards:
 // - The release guard stops unless kubectl finds an object of the release.
-// - The context guard stops unless kubectl uses the context that the user has named.
+// - The context guard stops unless kubectl uses the context that the user has named. All later commands of
+//   its block name that context, because another terminal may switch the current one at any time.
 //
 // The mistake is easy to make: after `vcluster connect`, kubectl uses the virtual cluster, but the vCluster
 // CLI still finds the host cluster. In a restore, kubectl would then find no volumes to protect from
@@ -59,6 +63,13 @@ const contextGuard = buildShellAssertion(
   shellCode`test "$(${currentContextCommand})" = ${expectedContext}`,
   'the current context of kubectl is not the one in HOST_CONTEXT.',
 )
+
+export const kubeContextOptionsByProgram: Readonly<Record<string, string>> = {
+  kubectl: '--context',
+  helm: '--kube-context',
+  vcluster: '--context',
+  flux: '--context',
+}
 
 /**
  * Adds the release guard to each block that deletes, scales or restores something, unless the block has it
@@ -91,15 +102,21 @@ export function addKubeContextGuards(
   const firstGuardedIndex = blocks.findIndex(needsContextGuard)
   if (hasExplicitContext || firstGuardedIndex < 0) return blocks
 
-  const guardedBlocks = blocks.map((block) =>
-    needsContextGuard(block) ? addGuardToBlock(block, contextGuard) : block,
-  )
+  const guardedBlocks = blocks.map((block) => (needsContextGuard(block) ? addContextGuard(block) : block))
   if (isAlreadyAsked) return guardedBlocks
   // The prompt must not separate the first guarded block from its introduction.
   const previousBlock = blocks[firstGuardedIndex - 1]
   const hasIntroduction = previousBlock?.kind === 'text' && previousBlock.introducesNextBlock === true
   const promptIndex = hasIntroduction ? firstGuardedIndex - 1 : firstGuardedIndex
   return guardedBlocks.toSpliced(promptIndex, 0, buildKubeContextPrompt())
+}
+
+export const addContextGuard = (block: RunbookCommandBlock): RunbookCommandBlock =>
+  addGuardToBlock({ ...block, ...appendOptionToCalls(block, chooseContextOption) }, contextGuard)
+
+function chooseContextOption({ program }: ProgramCall): ShellOption | null {
+  const optionName = kubeContextOptionsByProgram[program]
+  return optionName === undefined ? null : [optionName, wordWithShellVariables('$HOST_CONTEXT')]
 }
 
 export const buildKubeContextPrompt = (): RunbookBlock =>

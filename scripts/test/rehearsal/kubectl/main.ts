@@ -22,6 +22,7 @@ const options = {
   'all-containers': { type: 'boolean' },
   'ignore-errors': { type: 'boolean' },
   // These change nothing here.
+  context: { type: 'string' },
   quiet: { type: 'boolean', short: 'q' },
   retries: { type: 'string' },
   'no-preserve': { type: 'boolean' },

@@ -12,7 +12,7 @@ while [ $# -gt 0 ]; do
     --namespace=*) namespace=${1#*=} ;;
     --namespace) shift; namespace=$1 ;;
     --driver) shift ;;
-    --driver=helm | --debug) ;;
+    --driver=helm | --debug | --context=lab) ;;
     *) echo "the rehearsal does not play the option $1" >&2; exit 1 ;;
   esac
   shift

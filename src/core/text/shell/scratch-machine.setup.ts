@@ -98,6 +98,7 @@ export function scratchMachine(given: Texts, standIns: Texts = {}) {
         cwd: root,
         env: {
           FAILING: '',
+          HOST_CONTEXT: 'CONTEXT',
           CTRL_C_AT: '',
           NOW: '20270110-030000',
           ...variables,

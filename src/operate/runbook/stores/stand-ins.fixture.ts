@@ -132,4 +132,5 @@ export async function chaptersOf(values: string | JsonObject, chart = '0.36', pa
 export const withoutGuard = (text: string): string =>
   text
     .replaceAll(/\{ (?:kubectl get sts,|test "\$\(kubectl config )[^]*?\}; \}(?: &&)?\n/g, '')
+    .replaceAll(/ --(?:kube-)?context="\$HOST_CONTEXT"/g, '')
     .replace(/^ +if .*SKIP_DRY_RUN[^]*?^ {2}fi\n/m, '')
