@@ -134,8 +134,10 @@ export function createFileForUpgradeStep(
 
 /** @throws UsageError if the upgrade does not go through that version */
 async function findUpgradeStep(change: LoadedChange, version: string): Promise<UpgradeStep> {
-  const { plan } = await planUpgrade(change)
-  const stepTargets = [...plan.intermediateUpgrades.map((upgrade) => upgrade.to), plan.to]
+  const { plan, newRelease, etcdRebuild } = await planUpgrade(change)
+  // `plan.to` keeps the old values where an upgrade cannot change them.
+  const finalTarget = change.options.rebuildEtcd && etcdRebuild?.isPossible ? newRelease : plan.to
+  const stepTargets = [...plan.intermediateUpgrades.map((upgrade) => upgrade.to), finalTarget]
   const minor = stripVersionPrefix(version).replace(patchVersionPattern, '$<minor>')
   const stepTarget = stepTargets.find((target) => getChartMinor(target) === minor)
   if (!stepTarget) {

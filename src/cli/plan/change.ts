@@ -29,6 +29,8 @@ import { listFilesForPlanCommands } from './input-files.ts'
 import { completeInstallerDetails, listLostObjectEffects, readInstallerInputs } from './installer-change.ts'
 import { buildManualEditBlocks } from './manual-edit.ts'
 import { buildSaveValuesBlocks } from './save-files.ts'
+import { type EtcdRebuild, planEtcdRebuild } from '../../operate/plan/etcd-rebuild.ts'
+import { applyRebuildOption } from './rebuild-option.ts'
 import { getInputName } from '../input/read-input.ts'
 import { describeHowToFetch } from '../input/built-in-charts.ts'
 
@@ -58,6 +60,10 @@ export interface ChangeDetails extends PlannedChange {
   /** The installer's file before and after the change. Null unless both sides have the same kind of file. */
   readonly file: ChangedFile | null
   readonly isHarmfulOrRejected: boolean
+  /** What the report says about `--rebuild-etcd`. */
+  readonly rebuildRemarks: readonly string[]
+  /** The steps are those of the rebuild. */
+  readonly isRebuild: boolean
 }
 
 interface RenderedNewValues {
@@ -70,6 +76,7 @@ interface PlannedUpgrade extends RenderedNewValues {
   readonly plan: Plan
   /** How the fields of the installer, such as those of a HelmRelease, differ between the two sides. */
   readonly installerReport: InstallerReport
+  readonly etcdRebuild: EtcdRebuild | null
 }
 
 /**
@@ -88,7 +95,7 @@ export async function buildChangeDetails(change: LoadedChange): Promise<ChangeDe
     to: newRelease,
     effects,
     rows: buildChangeRows(runningRelease, newRelease, effects),
-    plan,
+    ...applyRebuildOption(plan, upgrade.etcdRebuild, change.options),
     newChartSupport: change.newChartSupport,
     unreadableValuesNotes: change.unreadableValuesNotes,
     installerReport,
@@ -136,7 +143,15 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedUpgrade>
     describeHowToFetch,
   }
   const plan = await replanIfFileIsUnwritable(change, input, buildPlan(input))
-  return { plan, newRelease, requiredMigrations, installerReport }
+  return { plan, newRelease, requiredMigrations, installerReport, etcdRebuild: planRebuild(change, input) }
+}
+
+function planRebuild({ options, unreadableValuesNotes }: LoadedChange, input: PlanInput): EtcdRebuild | null {
+  const valuesFiles = options.to?.map(getInputName)
+  return planEtcdRebuild(
+    { ...input, installer: { ...input.installer, valuesFiles } },
+    { hasMissingValues: unreadableValuesNotes.length > 0 },
+  )
 }
 
 /** `--values` prints only the values then, which must not be saved as a HelmRelease or an Application. */

@@ -65,6 +65,10 @@ export const planOptions = {
     argument: 'MINOR',
     help: 'print only the values in that file, for "helm upgrade --values"',
   },
+  rebuildEtcd: {
+    type: 'flag',
+    help: 'print the steps that rebuild deployed etcd, for other members, another storage class or stricter scheduling',
+  },
   name: {
     type: 'string',
     argument: 'NAME',

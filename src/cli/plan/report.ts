@@ -42,7 +42,12 @@ export function formatPlan({ details: change }: PlanSuccess, format: 'text' | 'm
 function formatPlanMarkdown(change: ChangeDetails): string {
   const changedFiles = change.file ? [change.file] : []
   const warnings = change.warnings.map((warning) => escapeMarkdownText(formatWarning(warning)))
-  const remarks = [...describeAssumptions(change), ...warnings, ...listVersionRemarks(change)]
+  const remarks = [
+    ...describeAssumptions(change),
+    ...warnings,
+    ...listVersionRemarks(change),
+    ...change.rebuildRemarks.map(escapeMarkdownText),
+  ]
   return formatPullRequestComment(change, changedFiles, remarks)
 }
 
@@ -57,6 +62,7 @@ function formatPlanText(change: ChangeDetails): string {
     formatUncheckedFields(change),
     ...change.warnings.map((warning) => [toPrintableLine(formatWarning(warning))]),
     ...listVersionRemarks(change).map((remark) => [remark]),
+    change.rebuildRemarks.map(toPrintableLine),
     ...formatSteps(change.plan.stepsForDisplay),
   ]
   const paragraphTexts = paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'))
@@ -92,8 +98,13 @@ interface Placeholder {
   readonly option: string
 }
 
-function listPlaceholders({ assumed, from: runningRelease, plan }: ChangeDetails): readonly Placeholder[] {
-  if (plan.upgrades.length === 0) return []
+function listPlaceholders({
+  assumed,
+  from: runningRelease,
+  plan,
+  isRebuild,
+}: ChangeDetails): readonly Placeholder[] {
+  if (plan.upgrades.length === 0 && !isRebuild) return []
   const placeholders: Placeholder[] = []
   if (assumed.includes('name')) placeholders.push({ word: 'NAME', option: '--name' })
   // Standalone and Docker run without a host cluster, and so without a namespace.

@@ -101,7 +101,7 @@ function readConfigYaml(manifests: readonly Manifest[]): string {
   return configYamlBySecret.get(secret) ?? ''
 }
 
-function readConfigHash(manifests: readonly Manifest[]): string | null {
+export function readConfigHash(manifests: readonly Manifest[]): string | null {
   const workload = findRenderedObject(manifests, 'statefulset.yaml')
   const hash = getAtPath(workload, ['spec', 'template', 'metadata', 'annotations', 'vClusterConfigHash'])
   return typeof hash === 'string' ? hash : null

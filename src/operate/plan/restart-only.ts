@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { listUserChangedPaths } from '../../core/cluster/changes/changed-settings.ts'
-import type { EffectId } from '../../core/cluster/changes/effect-kinds.ts'
+import { restartEffectIds } from '../../core/cluster/changes/effect.ts'
 import type { Path } from '../../core/text/json.ts'
 import { buildDataBackupBlocks } from '../runbook/back-up.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
@@ -14,20 +14,6 @@ import { markStepOptional } from './steps/upgrade-steps.ts'
 
 // Shortens the plan of a change that at most restarts pods, and can be taken back. Its backup is optional,
 // because a backup can interrupt the API for longer than the change does.
-
-const restartEffectIds: ReadonlySet<EffectId> = new Set([
-  'api-away',
-  'rolling',
-  'two-syncers',
-  'etcd-away',
-  'etcd-rolling',
-  'etcd-perhaps-away',
-  'etcd-perhaps-rolling',
-  'dns-restarts',
-  'new-pods-only',
-  'quota-may-block-restart',
-  'no-restart',
-])
 
 const keptStepIds = new Set([
   'check',

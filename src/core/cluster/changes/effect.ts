@@ -79,3 +79,18 @@ export const explainEffect = ({ name, detail, summary = summariseEffect(name) }:
 /** These effects compare a release with the facts of today, so they say nothing about a later change. */
 export const isRejectedByHost = ({ name }: ChangeEffect): boolean =>
   name === 'host-rejects-pods' || name === 'host-rejects-addition'
+
+/** The effects of a change that at most restarts pods. */
+export const restartEffectIds: ReadonlySet<EffectId> = /* @__PURE__ */ new Set([
+  'api-away',
+  'rolling',
+  'two-syncers',
+  'etcd-away',
+  'etcd-rolling',
+  'etcd-perhaps-away',
+  'etcd-perhaps-rolling',
+  'dns-restarts',
+  'new-pods-only',
+  'quota-may-block-restart',
+  'no-restart',
+])

@@ -68,7 +68,10 @@ function kubectlFaults(
     ...(neededOptions[verb] ?? []).filter((name) => !option(options, name)).map((name) => `needs ${name}`),
     ...(words.includes('') ? ['an empty word'] : []),
     ...(hasSelector && words.some((word) => word.includes('/')) ? ['a selector next to a name'] : []),
-    ...(verb === 'delete' && words.some((word) => owner.test(word)) && !options.includes('--cascade=orphan')
+    ...(verb === 'delete' &&
+    words.some((word) => owner.test(word)) &&
+    !option(options, '--cascade') &&
+    !option(options, '--dry-run')
       ? ['deletes what the object owns']
       : []),
   ]

@@ -191,7 +191,7 @@ function describeCall(commandName: string, parts: readonly CommandPart[]): Omit<
       : classifyChangeScope(innerProgram, innerArgs)
   // With `--local`, kubectl reads a file and sends no request. A dry run stores nothing.
   const isHarmless =
-    program === 'kubectl' &&
+    (program === 'kubectl' || program === 'helm') &&
     parts.filter(isOption).some(([name]) => name === '--local' || name === '--dry-run')
   return {
     program,

@@ -86,7 +86,7 @@ function describeRunningVersion({ hasLegacyValuesFormat, runningRelease: { catal
 }
 
 /** Tells the user to replace NAME and NAMESPACE. Returns no block if the commands contain neither. */
-function buildPlaceholderHint({
+export function buildPlaceholderHint({
   assumedReleaseFields = [],
   runningRelease,
 }: PlanInput): readonly RunbookBlock[] {
@@ -161,7 +161,7 @@ function lacksNeededClusterRole(input: PlanInput, release: RenderedRelease): boo
   return needsDisabledClusterRole(release, renderObjects, input.config.release.namespace)
 }
 
-function buildHostCheckSteps(hostChecks: readonly HostCheck[]): readonly PlanStep[] {
+export function buildHostCheckSteps(hostChecks: readonly HostCheck[]): readonly PlanStep[] {
   if (hostChecks.length === 0) return []
   const blocks = [
     runbookBlock.text(

@@ -61,7 +61,9 @@ function buildListVolumesBlock(namespace: string): RunbookBlock {
 }
 
 /** Pods with the same labels share their list. A node may match any one of several selectors. */
-function buildListNodesBlocks(risks: readonly VolumeRisk[]): readonly RunbookBlock[] {
+export function buildListNodesBlocks(
+  risks: readonly Pick<VolumeRisk, 'title' | 'newWorkload'>[],
+): readonly RunbookBlock[] {
   return [...groupItems(risks, (risk) => listSelectors(risk).join('\n')).values()].flatMap((group) => {
     const [risk] = group
     const commands = (risk ? listSelectors(risk) : []).map((selector) => {
@@ -77,7 +79,7 @@ function buildListNodesBlocks(risks: readonly VolumeRisk[]): readonly RunbookBlo
   })
 }
 
-function listSelectors({ newWorkload }: VolumeRisk): readonly string[] {
+function listSelectors({ newWorkload }: Pick<VolumeRisk, 'newWorkload'>): readonly string[] {
   return listNodeLabelAlternatives(newWorkload.podSpec).map(formatLabelSelector)
 }
 

@@ -104,8 +104,25 @@ export function buildEtcdBackupBlocks(
   saveValuesCommands: readonly PrintedCommand[] = [],
   etcdMinor?: string,
 ): readonly RunbookBlock[] {
+  const backupScript = buildEtcdBackupScript(access, saveValuesCommands)
+  return [
+    runbookBlock.text(describeEtcdPrograms(etcdMinor)),
+    ...buildEtcdCertificatesPrompt(access),
+    runbookBlock.titledCommand(t`Save and verify a snapshot of etcd`, backupScript, formatBackupSafetyNote()),
+  ]
+}
+
+export const describeEtcdPrograms = (etcdMinor: string | undefined): string =>
+  etcdMinor
+    ? t`Use etcdctl and etcdutl 3.${etcdMinor}, the same minor version as etcd.`
+    : t`Use etcdctl and etcdutl of the same minor version as etcd.`
+
+export function buildEtcdBackupScript(
+  access: EtcdAccess,
+  finalCommands: readonly PrintedCommand[],
+): PrintedCommand {
   const snapshotFile = getWorkFilePath('snapshot')
-  const backupScript = wrapWithEtcdConnection(
+  return wrapWithEtcdConnection(
     access,
     // Without a member that answers, `snapshot save` would wait for its whole timeout.
     buildLocalEtcdctlCommand(access, 'endpoint status'),
@@ -115,17 +132,8 @@ export function buildEtcdBackupBlocks(
     ]),
     buildTrialRestore(snapshotFile),
     ...buildRenameToBackupCommands(access.config.release.name, snapshotFile, '.db'),
-    ...saveValuesCommands,
+    ...finalCommands,
   )
-  return [
-    runbookBlock.text(
-      etcdMinor
-        ? t`Use etcdctl and etcdutl 3.${etcdMinor}, the same minor version as etcd.`
-        : t`Use etcdctl and etcdutl of the same minor version as etcd.`,
-    ),
-    ...buildEtcdCertificatesPrompt(access),
-    runbookBlock.titledCommand(t`Save and verify a snapshot of etcd`, backupScript, formatBackupSafetyNote()),
-  ]
 }
 
 /**
@@ -146,36 +154,55 @@ function buildTrialRestore(snapshotFile: ShellWord): PrintedCommand {
  * commands.
  */
 export function buildDeployedRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
-  const etcdWorkload = context.deployedEtcd
-  if (!etcdWorkload) return []
-  const storage = findMemberStorage(etcdWorkload)
-  // The runbook context lists at most 20 pods of a workload, and the script must restore every pod.
-  const { pods, replicas } = etcdWorkload
-  const areAllPodsListed = pods.length > 0 && pods.length >= replicas
-  if (!storage || !areAllPodsListed) return []
-
-  // The helper pods differ only in their claim, and run one after the other.
-  const [firstClaim = ''] = listMemberClaims(etcdWorkload)
-  const { dryRun } = buildHelperPod(context, etcdWorkload, firstClaim, storage.dataFolder)
+  const restore = buildDeployedRestore(context)
+  if (!restore) return []
   const restoreScript = runWithWorkFolder(
-    // First, the snapshot is unpacked into a data folder for each pod, which proves that it is intact. The
-    // next command proves that it has data. Only then is anything stopped.
-    buildLoopOverWords('member', pods, buildUnpackCommand(etcdWorkload)),
-    requireNonEmptyBackup(backupToRestoreVariable),
+    ...restore.unpackCommands,
     ...buildStopControlPlaneForRestore(context),
-    ...buildStopWorkloadCommands(context, etcdWorkload),
-    ...buildCopyToVolumeCommands(context, etcdWorkload, storage),
-    ...buildStartWorkloadCommands(context, etcdWorkload),
-    etcdctl(getDeployedEtcdAccess(context, etcdWorkload), 'endpoint health', ['--cluster']),
+    ...restore.replaceDataCommands,
     ...buildStartControlPlaneAfterRestore(context),
   )
   return [
     runbookBlock.titledCommand(
       t`Stop etcd, replace its data with the snapshot, and start it`,
-      prependDryRun(context, restoreScript, [dryRun], listNamedWorkloads(context)),
+      prependDryRun(context, restoreScript, [restore.dryRun], listNamedWorkloads(context)),
       `${t`A damaged file changes nothing. The previous data stays on each volume, which needs space for both.`} ${formatRestoreRetryNote()}`,
     ),
   ]
+}
+
+/**
+ * Returns the parts of that restore, or null.
+ * @param guards run before each change
+ */
+export function buildDeployedRestore(context: RunbookContext, guards: readonly PrintedCommand[] = []) {
+  const etcdWorkload = context.deployedEtcd
+  if (!etcdWorkload) return null
+  const storage = findMemberStorage(etcdWorkload)
+  // The runbook context lists at most 20 pods of a workload, and the script must restore every pod.
+  const { pods, replicas } = etcdWorkload
+  const areAllPodsListed = pods.length > 0 && pods.length >= replicas
+  if (!storage || !areAllPodsListed) return null
+
+  // The helper pods differ only in their claim, and run one after the other.
+  const [firstClaim = ''] = listMemberClaims(etcdWorkload)
+  return {
+    dryRun: buildHelperPod(context, etcdWorkload, firstClaim, storage.dataFolder).dryRun,
+    // First, the snapshot is unpacked into a data folder for each pod, which proves that it is intact. The
+    // next command proves that it has data. Only then is anything stopped.
+    unpackCommands: [
+      buildLoopOverWords('member', pods, buildUnpackCommand(etcdWorkload)),
+      requireNonEmptyBackup(backupToRestoreVariable),
+    ],
+    replaceDataCommands: [
+      ...guards,
+      ...buildStopWorkloadCommands(context, etcdWorkload),
+      ...buildCopyToVolumeCommands(context, etcdWorkload, storage, guards),
+      ...guards,
+      ...buildStartWorkloadCommands(context, etcdWorkload),
+      etcdctl(getDeployedEtcdAccess(context, etcdWorkload), 'endpoint health', ['--cluster']),
+    ],
+  }
 }
 
 /** Lists the volume claims that have the data of the members. */
@@ -241,6 +268,7 @@ function buildCopyToVolumeCommands(
   context: RunbookContext,
   etcdWorkload: NamedWorkload,
   { claimTemplateName, dataFolder }: MemberStorage,
+  guards: readonly PrintedCommand[],
 ): readonly PrintedCommand[] {
   const claimName = concatShellWords(`${claimTemplateName}-`, podNameVariable)
   const helperPod = buildHelperPod(context, etcdWorkload, claimName, dataFolder)
@@ -250,9 +278,11 @@ function buildCopyToVolumeCommands(
   const copyLoop = buildLoopOverWords(
     'member',
     etcdWorkload.pods,
+    ...guards,
     ...helperPod.startCommands,
     helperPod.buildExecCommand(buildExecCommandForImage('busybox', 'rm', '-rf', stagingFolder)),
     helperPod.buildUploadCommand(unpackedFolder, stagingFolder),
+    ...guards,
     helperPod.buildExecCommand(buildExecCommandForImage('busybox', 'sh', '-ec', swapDataScript, dataFolder)),
   )
   return [copyLoop, helperPod.deleteCommand]

@@ -290,7 +290,7 @@ function buildManagedBySelector(labelValue: string): ShellOption {
 }
 
 /** Returns NAMESPACE-x-NAME, which identifies a release in the whole host cluster. */
-function getClusterWideName({ config }: RunbookContext): string {
+export function getClusterWideName({ config }: RunbookContext): string {
   return joinAndShortenName(config.release.namespace, 'x', config.release.name)
 }
 

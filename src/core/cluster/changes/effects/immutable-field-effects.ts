@@ -1,3 +1,4 @@
+import { t } from '../../../../i18n/index.ts'
 import type { Workload } from '../../topology/workloads.ts'
 import { type Json, type JsonArray, type JsonObject, isObject } from '../../../text/json.ts'
 import { isSameJson, getAtPath, setAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
@@ -123,10 +124,15 @@ function buildClaimTemplatesEffect({ component, oldSpec, newSpec }: StatefulSetU
     ...buildComponentField(component),
     fallbackSectionPath: persistencePath,
   }
+  if (effectId === 'claim-class-fixed' && component === 'etcd')
+    return { ...createEffect(effectId, paths, details), summary: describeEtcdClassChange() }
   if (effectId !== 'claims-grow-by-hand') return createEffect(effectId, paths, details)
   const remedySteps = prependRetainStepIfNeeded(oldSpec, ['expand-claims', 'orphan-statefulset', 'upgrade'])
   return createEffect(effectId, paths, { ...details, remedySteps })
 }
+
+export const describeEtcdClassChange = (): string =>
+  t`The storage class of a volume cannot be changed. Moving the data takes a rebuild of etcd, or a second virtual cluster.`
 
 /**
  * The manual steps delete the StatefulSet. If its volume claims would be deleted with it, a step that retains

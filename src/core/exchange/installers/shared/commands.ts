@@ -122,11 +122,13 @@ export const buildHelmUpgradeCommand = (
   release: Release,
   chart: ChartVersionOrDetails,
   ...valuesFiles: readonly ShellWord[]
-): PrintedCommand =>
-  buildShellCommand(
-    'helm upgrade',
-    ...buildUpgradeArguments(release, chart, buildValuesFileOptions(...valuesFiles)),
-  )
+): PrintedCommand => buildHelmUpgradeWithOptions(release, chart, buildValuesFileOptions(...valuesFiles))
+
+export const buildHelmUpgradeWithOptions = (
+  release: Release,
+  chart: ChartVersionOrDetails,
+  options: readonly ShellOption[],
+): PrintedCommand => buildShellCommand('helm upgrade', ...buildUpgradeArguments(release, chart, options))
 
 /** Returns the chart, its version and its repository, as Helm expects them. */
 export function buildChartArguments(chart: ChartVersionOrDetails): readonly (string | ShellOption)[] {

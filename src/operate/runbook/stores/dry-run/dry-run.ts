@@ -49,6 +49,14 @@ export function prependDryRun(
   dryRuns: readonly DryRun[] = [],
   restartedWorkloads: readonly NamedWorkload[] = [context.controlPlane],
 ): PrintedCommand {
+  return prependShellCheck(buildDryRunCheck(context, dryRuns, restartedWorkloads), script)
+}
+
+export function buildDryRunCheck(
+  context: RunbookContext,
+  dryRuns: readonly DryRun[],
+  restartedWorkloads: readonly NamedWorkload[],
+): PrintedCommand {
   const selectors = [
     ...restartedWorkloads.map(({ selector }) => selector),
     ...dryRuns.flatMap(({ leftoverSelector }) => leftoverSelector ?? []),
@@ -63,12 +71,11 @@ export function prependDryRun(
       buildDryRunRequest(pipeToDryRun(context, buildPrintWorkloadPodCommand(context, workload))),
     ),
   ])
-  const check = joinCommandLines(
+  return joinCommandLines(
     shellCode`if test -n ${{ shellText: '"${SKIP_DRY_RUN:-}"' }}; then`,
     shellCode`  echo 'Not checked: whether the host accepts the restore, because SKIP_DRY_RUN is set.' >&2`,
     shellCode`else${commands}fi`,
   )
-  return prependShellCheck(check, script)
 }
 
 /**

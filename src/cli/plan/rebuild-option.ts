@@ -1,0 +1,45 @@
+import type { EtcdRebuild } from '../../operate/plan/etcd-rebuild.ts'
+import type { Plan, PlanStep } from '../../operate/plan/plan.ts'
+import type { ChangeDetails } from './change.ts'
+import type { PlanChangeOptions } from './options.ts'
+
+/** `--rebuild-etcd` changes only the steps. The effects and the exit code stay, so that no pipeline passes. */
+export function applyRebuildOption(
+  plan: Plan,
+  rebuild: EtcdRebuild | null,
+  { rebuildEtcd: isRequested }: PlanChangeOptions,
+): Pick<ChangeDetails, 'plan' | 'rebuildRemarks' | 'isRebuild'> {
+  if (!isRequested || !rebuild)
+    return { plan, rebuildRemarks: listRemarks(rebuild, isRequested), isRebuild: false }
+  if (rebuild.isPossible) {
+    const remark =
+      'The effects above are those of a plain upgrade. The steps below avoid them by rebuilding etcd.'
+    return {
+      plan: { ...plan, steps: rebuild.steps, stepsForDisplay: rebuild.steps },
+      rebuildRemarks: [remark],
+      isRebuild: true,
+    }
+  }
+  const step: PlanStep = {
+    id: 'no-rebuild',
+    title: 'Do not rebuild etcd',
+    blocks: [{ kind: 'list', items: rebuild.obstacles }],
+  }
+  return {
+    plan: { ...plan, steps: [step, ...plan.steps], stepsForDisplay: [step, ...plan.stepsForDisplay] },
+    rebuildRemarks: [],
+    isRebuild: false,
+  }
+}
+
+function listRemarks(rebuild: EtcdRebuild | null, isRequested = false): readonly string[] {
+  if (rebuild?.isPossible)
+    return [
+      'A rebuild of etcd can make this change, while the API is stopped. For its steps, add --rebuild-etcd.',
+    ]
+  if (rebuild)
+    return [`A rebuild of etcd (--rebuild-etcd) is not possible here. ${rebuild.obstacles.join(' ')}`]
+  const remark =
+    '--rebuild-etcd has no effect: this change gives no deployed etcd other members, another storage class or stricter scheduling.'
+  return isRequested ? [remark] : []
+}

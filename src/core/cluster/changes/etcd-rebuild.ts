@@ -1,0 +1,114 @@
+import { t } from '../../../i18n/index.ts'
+import { readConfigHash } from '../../chart/render-values.ts'
+import type { InstallerDetails } from '../../config.ts'
+import { isSameJson, read } from '../../text/values/tree.ts'
+import { findDataLocation } from '../topology/data-location.ts'
+import type { Workload } from '../topology/workloads.ts'
+import { type ChangeEffect, explainEffect, restartEffectIds } from './effect.ts'
+import type { EffectId } from './effect-kinds.ts'
+import type { ChangeAnalysis } from './effects.ts'
+import { listVolumeRisks } from './effects/volume-placement.ts'
+import { readKubernetesTag } from './release-versions.ts'
+import { findReleaseObjects, readReleaseValue, type RenderedRelease } from './rendered-release.ts'
+
+// Decides whether a change can be made by a rebuild of deployed etcd, which restores a final snapshot on new
+// volumes. `operate/plan/etcd-rebuild.ts` has the steps.
+
+type ComparedReleases = Pick<ChangeAnalysis, 'runningRelease' | 'newRelease' | 'effects' | 'hasMissingValues'>
+
+const curedEffectIds: ReadonlySet<EffectId> = new Set([
+  'etcd-second-cluster',
+  'etcd-members-never-join',
+  'etcd-quorum-lost',
+  'etcd-dead-voters',
+  'claim-class-fixed',
+])
+
+/**
+ * Lists what is in the way of a rebuild. Returns null unless the change gives deployed etcd another number of
+ * members, another storage class or stricter scheduling rules.
+ */
+export function listEtcdRebuildObstacles(
+  change: ComparedReleases,
+  installer: InstallerDetails,
+): readonly string[] | null {
+  const { runningRelease, newRelease, effects } = change
+  const releases = [runningRelease, newRelease]
+  const hasDeployedEtcd = releases.every(
+    ({ topology, deploymentMode }) => topology.store === 'deployed-etcd' && !deploymentMode,
+  )
+  if (!hasDeployedEtcd) return null
+  const movedParts = listVolumeRisks(runningRelease.manifests, newRelease.manifests).map(({ part }) => part)
+  if (!effects.some(isCuredByRebuild) && !movedParts.includes('etcd')) return null
+
+  const obstacles: string[] = []
+  if (!isPlainHelm(installer))
+    obstacles.push(
+      t`The rebuild needs a release that you deploy with Helm, from the vCluster chart and one values file.`,
+    )
+  if (change.hasMissingValues || runningRelease.rejectedOriginal)
+    obstacles.push(t`The rebuild needs all running values, as "helm get values" prints them.`)
+  if (!releases.every(hasChartsOwnClaims))
+    obstacles.push(
+      t`The rebuild needs 1 to 20 members with the chart's own volume claims, before and after the change.`,
+    )
+  if (!isSameJson(listVersions(runningRelease), listVersions(newRelease)))
+    return [
+      ...obstacles,
+      t`The versions of vCluster, Kubernetes and etcd must stay. Upgrade them separately.`,
+    ]
+  if (readConfigHash(runningRelease.manifests) === readConfigHash(newRelease.manifests))
+    obstacles.push(t`This chart does not show which values run. Upgrade it first.`)
+
+  const isMovingOnlyEtcd = movedParts.every((part) => part === 'etcd')
+  const otherEffects = effects.filter((effect) => {
+    if (effect.name === 'placement-changed') return !isMovingOnlyEtcd
+    // `half-applied` only follows from another effect.
+    return effect.name !== 'half-applied' && !restartEffectIds.has(effect.name) && !isCuredByRebuild(effect)
+  })
+  return [
+    ...obstacles,
+    ...otherEffects.map((effect) => t`Another change does more than restart pods: ${explainEffect(effect)}`),
+  ]
+}
+
+const isCuredByRebuild = ({ name, affectedComponent }: ChangeEffect): boolean =>
+  affectedComponent === 'etcd' && curedEffectIds.has(name)
+
+/** Helm also stands for Helmfile, wrapper charts and Kustomize. */
+function isPlainHelm({
+  tool,
+  wrapper,
+  isRendered,
+  areInputsKnown,
+  valuesFiles = [],
+}: InstallerDetails): boolean {
+  return (
+    tool === 'helm' &&
+    wrapper === undefined &&
+    !isRendered &&
+    areInputsKnown !== false &&
+    valuesFiles.length <= 1
+  )
+}
+
+/** The commands name each member, and the chart's certificates cover no more. */
+const maxMembers = 20
+
+function hasChartsOwnClaims(release: RenderedRelease): boolean {
+  const { etcd } = findReleaseObjects(release)
+  const persistence = readReleaseValue(
+    release,
+    'controlPlane.backingStore.etcd.deploy.statefulSet.persistence',
+  )
+  if (!etcd || etcd.replicas < 1 || etcd.replicas > maxMembers) return false
+  return (
+    read.list(persistence, ['volumeClaimTemplates']).length === 0 && findDataLocation(etcd).kind === 'claims'
+  )
+}
+
+function listVersions(release: RenderedRelease): readonly string[] {
+  const { controlPlane, etcd } = findReleaseObjects(release)
+  const readImage = (workload: Workload | null): string => read.string(workload?.containers[0], ['image'])
+  return [release.catalog.chartVersion, readKubernetesTag(release), readImage(controlPlane), readImage(etcd)]
+}

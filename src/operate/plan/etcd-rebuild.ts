@@ -1,0 +1,134 @@
+import { t } from '../../i18n/index.ts'
+import { listChangeEffects } from '../../core/cluster/changes/effects.ts'
+import { listEtcdRebuildObstacles } from '../../core/cluster/changes/etcd-rebuild.ts'
+import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
+import { addContextGuard, buildKubeContextPrompt } from '../runbook/host-guard.ts'
+import { findBackupCronJob } from '../runbook/stores/backup-job.ts'
+import { describeEtcdPrograms, findDeployedEtcdMinor } from '../runbook/stores/etcd.ts'
+import type { EtcdContext } from '../runbook/stores/rebuild/checks.ts'
+import { buildRebuildScript, buildWayBackScript, oldEtcdLabel } from '../runbook/stores/rebuild/scripts.ts'
+import { buildRetainedVolumeBlocks, getClusterWideName } from '../runbook/stores/workload-volumes.ts'
+import { kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
+import { findErrorsNotInRunningRelease } from './findings.ts'
+import { buildRunbookContextOfState, type PlanInput, type PlanStep } from './input.ts'
+import { planFileForState } from './new-files.ts'
+import { addGuardsAndRemoveRepeats } from './steps/finish-steps.ts'
+import { buildHostCheckSteps, buildPlaceholderHint, findNewHostChecks } from './steps/preparations.ts'
+import { buildListNodesBlocks } from './steps/volume-check-step.ts'
+
+// The steps that rebuild deployed etcd. They are an alternative to the plan, and never part of it.
+
+export type EtcdRebuild =
+  | { readonly isPossible: true; readonly steps: readonly PlanStep[] }
+  | { readonly isPossible: false; readonly obstacles: readonly string[] }
+
+/** Returns null if the change is not one that a rebuild makes. */
+export function planEtcdRebuild(input: PlanInput, { hasMissingValues = false } = {}): EtcdRebuild | null {
+  const { runningRelease, newRelease } = input
+  const effects = listChangeEffects(runningRelease, newRelease)
+  const isInDoubt = hasMissingValues || input.hasLegacyValuesFormat === true
+  const change = { runningRelease, newRelease, effects, hasMissingValues: isInDoubt }
+  const knownObstacles = listEtcdRebuildObstacles(change, input.installer)
+  if (!knownObstacles) return null
+  const [oldContext, newContext] = [runningRelease, newRelease].map((state) =>
+    buildRunbookContextOfState(input, state),
+  )
+  if (!oldContext?.deployedEtcd || !newContext?.deployedEtcd) return null
+  const from = { ...oldContext, deployedEtcd: oldContext.deployedEtcd }
+  const to = { ...newContext, deployedEtcd: newContext.deployedEtcd }
+
+  const errors = findErrorsNotInRunningRelease(input, newRelease).map(({ message }) => message)
+  const obstacles = [...knownObstacles, ...errors, ...(input.migrationMessages ?? [])]
+  if (findBackupCronJob(from)?.name !== findBackupCronJob(to)?.name)
+    obstacles.push(t`Add or remove the backup job in a change of its own.`)
+  if (obstacles.length > 0) return { isPossible: false, obstacles }
+
+  const userFile = input.files?.newStateFile
+  const file = planFileForState({ ...input, hasInstallerFile: false }, newRelease)
+  const script = buildRebuildScript(from, to, userFile ?? file.name)
+  if (!script) return null
+  const saveBlocks = userFile === undefined ? (input.buildSaveFilesBlocks?.([file]) ?? []) : []
+  const steps = [
+    buildConditionsStep(input, to),
+    ...buildHostCheckSteps(findNewHostChecks(input, newRelease)),
+    ...(saveBlocks.length > 0
+      ? [{ id: 'save-files', title: t`Save the new values`, blocks: saveBlocks }]
+      : []),
+    {
+      id: 'rebuild-etcd',
+      title: t`Rebuild etcd`,
+      blocks: [
+        runbookBlock.text(describeEtcdPrograms(findDeployedEtcdMinor(from))),
+        runbookBlock.warning(
+          t`A scheduling gate keeps the control plane from starting on an empty etcd, where it would delete all workloads. Never remove the gate. Do not use "kubectl rollout undo", or Helm's --force or --force-replace: they remove it.`,
+        ),
+        buildKubeContextPrompt(),
+        ...stayInContext(
+          runbookBlock.titledCommand(
+            t`Check, lock the control plane, and rebuild etcd`,
+            script,
+            t`You should see "Done". After an error or Ctrl-C, run the block again in the same directory, or go back. If Helm 4 reports a conflict, add --force-conflicts to its command. The snapshots contain all Secrets.`,
+          ),
+        ),
+      ],
+    },
+    buildFinalStep(to),
+    {
+      id: 'roll-back',
+      title: t`Only if the rebuild cannot finish: go back`,
+      blocks: [
+        runbookBlock.text(t`Until the control plane is unlocked, the old volumes have all data.`),
+        buildKubeContextPrompt(),
+        ...stayInContext(
+          runbookBlock.titledCommand(
+            t`Return to the old volumes and values`,
+            buildWayBackScript(from),
+            t`You should see "Done". After an error or Ctrl-C, run this block again. Then keep the old values in your own file, and see the volumes in the last step of the rebuild.`,
+          ),
+        ),
+      ],
+    },
+  ]
+  return { isPossible: true, steps: addGuardsAndRemoveRepeats(input, steps) }
+}
+
+const stayInContext = (...blocks: readonly RunbookBlock[]): readonly RunbookBlock[] =>
+  blocks.map((block) => (block.kind === 'command' ? addContextGuard(block) : block))
+
+const buildConditionsStep = (input: PlanInput, { deployedEtcd }: EtcdContext): PlanStep => ({
+  id: 'rebuild-conditions',
+  title: t`Continue only on three conditions`,
+  blocks: [
+    ...runbookBlock.list([
+      t`You run Helm yourself. These steps are not for a release of Terraform, Argo CD, Flux or the vCluster CLI.`,
+      t`The API stops, for about 2 minutes if the cluster is small. Workloads keep running.`,
+      t`Nothing else may deploy this release until your own file has the new values.`,
+    ]),
+    ...buildPlaceholderHint(input),
+    ...buildListNodesBlocks([{ title: 'etcd', newWorkload: deployedEtcd }]),
+    runbookBlock.text(
+      t`Stop unless these nodes, their taints and your quotas allow all new members (${deployedEtcd.replicas}) and their volumes. Required anti-affinity needs a node or zone for each. A shortage shows only while the API is stopped.`,
+    ),
+  ],
+})
+
+const buildFinalStep = (context: EtcdContext): PlanStep => ({
+  id: 'finish-rebuild',
+  title: t`Update your own file, and review the volumes`,
+  blocks: [
+    runbookBlock.warning(
+      t`Put the new values into the file that you deploy. The old ones would undo the change, and may break etcd.`,
+    ),
+    ...stayInContext(
+      runbookBlock.titledCommand(
+        t`List the old volumes of etcd`,
+        kubectlWithoutNamespace(context, 'get', 'pv', [
+          '--selector',
+          `${oldEtcdLabel}=${getClusterWideName(context)}`,
+        ]),
+        t`Released volumes keep their data, and still cost money. Erase them yourself once you trust the result. Bound volumes are in use.`,
+      ),
+      ...(hasPrivateNodes(context.view.effectiveValues) ? [] : buildRetainedVolumeBlocks(context)),
+    ),
+  ],
+})

@@ -1,0 +1,142 @@
+import type { Json, JsonObject } from '../../../../core/text/json.ts'
+import {
+  concatShellWords,
+  type PrintedCommand,
+  type ShellOption,
+  type ShellWord,
+  wordWithShellVariables,
+} from '../../../../core/text/shell/command.ts'
+import { assignShellVariable, buildShellAssertion, shellCode } from '../../../../core/text/shell/compose.ts'
+import type { RunbookContext } from '../../runbook-context.ts'
+import { kubectl } from '../../write.ts'
+import { dryRunOption } from '../dry-run/dry-run.ts'
+import { restoringAnnotation } from '../restoring-mark.ts'
+
+// On an empty etcd, the control plane deletes all workloads. During a rebuild, it therefore has a scheduling
+// gate: Helm resets the replicas with each deployment, but leaves a gate alone that is not in the chart.
+// Each run has an ID in `$run`. A later run takes the lock over, and the earlier one stops at its next check.
+
+const gates = [{ name: restoringAnnotation }]
+const gatesPath = '/spec/template/spec/schedulingGates'
+const gateNames = '{.spec.template.spec.schedulingGates[*].name}'
+
+/**
+ * The ID is in a label, because `kubectl rollout undo` can bring back the gate and the annotations of a
+ * finished rebuild, whose snapshot is out of date.
+ */
+const runLabel = 'vcluster-wizard/rebuild'
+
+/** The annotations in which a run leaves its shell variables to the next. */
+const annotationsByVariable = {
+  old_revision: 'vcluster-wizard/old-revision',
+  old_replicas: 'vcluster-wizard/old-replicas',
+  old_volumes: 'vcluster-wizard/old-volumes',
+  was_suspended: 'vcluster-wizard/was-suspended',
+  expected: 'vcluster-wizard/fingerprint',
+  BACKUP: 'vcluster-wizard/snapshot',
+}
+const annotations = Object.entries(annotationsByVariable)
+
+const toPointer = (field: string, key: string): string => `/metadata/${field}/${key.replace('/', '~1')}`
+const runPath = toPointer('labels', runLabel)
+const markPath = toPointer('annotations', restoringAnnotation)
+const toOperation = (op: 'add' | 'test', path: string, value: Json): JsonObject => ({ op, path, value })
+const saveVariables = annotations.map(([name, key]) =>
+  toOperation('add', toPointer('annotations', key), `$${name}`),
+)
+const claimLock = [toOperation('add', runPath, '$run'), toOperation('add', markPath, 'true')]
+const testLock = (run: string) => [toOperation('test', runPath, run), toOperation('test', gatesPath, gates)]
+
+/** In the operations, `$name` is a shell variable as a string, and `#$name` one as a number. */
+function buildPatch(
+  context: RunbookContext,
+  operations: readonly JsonObject[],
+  ...options: readonly ShellOption[]
+): PrintedCommand {
+  const parts = JSON.stringify(operations)
+    .replaceAll(/"#(\$\w+)"/g, '$1')
+    .split(/(\$\w+)/)
+    .map((part) => (part.startsWith('$') ? wordWithShellVariables(part) : part))
+  const patch: ShellOption = ['--patch', concatShellWords(...parts)]
+  return kubectl(context, 'patch', context.controlPlane.kindAndName, ['--type', 'json'], ...options, patch)
+}
+
+/** Sets a variable to fields of an object, by default of the control plane. */
+export const readFields = (
+  context: RunbookContext,
+  variable: string,
+  jsonPath: string,
+  object: ShellWord = context.controlPlane.kindAndName,
+): PrintedCommand =>
+  assignShellVariable(variable, kubectl(context, 'get', object, ['--output', `jsonpath=${jsonPath}`]))
+
+const readLock = (context: RunbookContext): PrintedCommand =>
+  readFields(context, 'lock', `{.metadata.labels.${runLabel}},${gateNames}`)
+
+const testLockOf = (run: string): PrintedCommand =>
+  shellCode`test "$lock" = ${wordWithShellVariables(`${run},${restoringAnnotation}`)}`
+
+export const buildCheckLockCommands = (context: RunbookContext): readonly PrintedCommand[] => [
+  readLock(context),
+  buildShellAssertion(testLockOf('$run'), 'another run has taken over, or the gate is gone.'),
+]
+
+/** Sets `$last_run`, which is empty unless a rebuild is unfinished. */
+export const buildFindLastRunCommands = (context: RunbookContext): readonly PrintedCommand[] => [
+  readLock(context),
+  assignShellVariable('last_run', wordWithShellVariables('${lock%%,*}')),
+  buildShellAssertion(
+    shellCode`test -n "$last_run" || test "$lock" = ,`,
+    'the control plane has a scheduling gate, but no rebuild is unfinished.',
+  ),
+  buildShellAssertion(
+    shellCode`test -z "$last_run" || ${testLockOf('$last_run')}`,
+    `the gate is gone, so the control plane may have run on other data. Restore the file in its annotation ${annotationsByVariable.BACKUP} as the runbook describes, then remove its label ${runLabel}.`,
+  ),
+]
+
+export const buildLoadVariablesCommands = (context: RunbookContext): readonly PrintedCommand[] =>
+  annotations.map(([name, key]) => readFields(context, name, `{.metadata.annotations.${key}}`))
+
+/** Before Kubernetes 1.27, the API server accepts the patch, but drops the gate. */
+export const buildTryGateCommands = (context: RunbookContext): readonly PrintedCommand[] => [
+  assignShellVariable(
+    'gate',
+    buildPatch(context, [toOperation('add', gatesPath, gates)], dryRunOption, [
+      '--output',
+      `jsonpath=${gateNames}`,
+    ]),
+  ),
+  buildShellAssertion(
+    shellCode`test "$gate" = ${restoringAnnotation}`,
+    'the host cluster drops scheduling gates. They need Kubernetes 1.27 or later.',
+  ),
+]
+
+/** Fails if a deployment or another run has changed the control plane since `$generation` was read. */
+export const buildLockCommand = (context: RunbookContext): PrintedCommand =>
+  buildPatch(context, [
+    toOperation('test', '/metadata/generation', '#$generation'),
+    toOperation('add', gatesPath, gates),
+    ...claimLock,
+    ...saveVariables,
+  ])
+
+export const buildTakeOverCommand = (context: RunbookContext): PrintedCommand =>
+  buildPatch(context, [...testLock('$last_run'), ...claimLock])
+
+export const buildRecordSnapshotCommand = (context: RunbookContext): PrintedCommand =>
+  buildPatch(context, [...testLock('$run'), ...saveVariables.slice(-2)])
+
+/** One patch does it all, so that no error leaves the control plane stopped without a lock. */
+export function buildUnlockCommand(
+  context: RunbookContext,
+  replicas: number | '#$old_replicas',
+): PrintedCommand {
+  const paths = [gatesPath, runPath, markPath, ...annotations.map(([, key]) => toPointer('annotations', key))]
+  return buildPatch(context, [
+    ...testLock('$run'),
+    toOperation('add', '/spec/replicas', replicas),
+    ...paths.map((path) => ({ op: 'remove', path })),
+  ])
+}

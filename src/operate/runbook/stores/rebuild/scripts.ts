@@ -1,0 +1,371 @@
+import {
+  buildHelmUpgradeWithOptions,
+  buildValuesFileOptions,
+} from '../../../../core/exchange/installers/shared/commands.ts'
+import { getWorkFilePath, runWithWorkFolder } from '../../../../core/text/shell/backup-files.ts'
+import {
+  type PrintedCommand,
+  redirectToFile,
+  type ShellOption,
+  wordWithShellVariables,
+} from '../../../../core/text/shell/command.ts'
+import {
+  assignShellVariable,
+  buildLoopOverVariable,
+  buildLoopOverWords,
+  buildRetryLoop,
+  buildShellAssertion,
+  chainCommands,
+  defineShellFunction,
+  indentCommands,
+  shellCode,
+} from '../../../../core/text/shell/compose.ts'
+import { listNamedWorkloads } from '../../runbook-context.ts'
+import { buildReleaseHelmCommand, kubectl } from '../../write.ts'
+import { findBackupCronJob } from '../backup-job.ts'
+import { buildDryRunCheck, dryRunOption } from '../dry-run/dry-run.ts'
+import { etcdctl, getDeployedEtcdAccess, selectEtcdMember } from '../etcd-access.ts'
+import { buildDeployedRestore, buildEtcdBackupScript, listMemberClaims } from '../etcd.ts'
+import { buildStopWorkloadCommands, buildWaitForRolloutCommand } from '../procedure.ts'
+import {
+  buildPatchVolumeCommand,
+  buildReadVolumeCommand,
+  buildReserveVolumeCommands,
+  buildRetainVolumesCommands,
+  getClusterWideName,
+} from '../workload-volumes.ts'
+import * as checks from './checks.ts'
+import * as lock from './lock.ts'
+
+// The scripts that rebuild deployed etcd from a final snapshot, and that give up an unfinished rebuild. Both
+// can run again after an error or Ctrl-C. Until the unlock, the old volumes have all data.
+
+/** Marks every volume whose claim a rebuild deletes. No printed command erases these. */
+export const oldEtcdLabel = 'vcluster-wizard/old-etcd'
+
+const volume = wordWithShellVariables('$volume')
+const checkLock = shellCode`check_lock`
+const keepHistory: ShellOption = ['--history-max', '0']
+const expectNextRevision = shellCode`wanted_revision=$((revision + 1))`
+
+const runIf = (test: PrintedCommand, ...commands: readonly PrintedCommand[]): PrintedCommand =>
+  shellCode`if ${test}; then${indentCommands(commands)}fi`
+
+/** Returns null if the Runbook has no restore for the new values. */
+export function buildRebuildScript(
+  from: checks.EtcdContext,
+  to: checks.EtcdContext,
+  valuesFile: string,
+): PrintedCommand | null {
+  const restore = buildDeployedRestore(to, [checkLock])
+  if (!restore) return null
+  const deploy = (option: ShellOption) =>
+    buildHelmUpgradeWithOptions(to.config.release, to.catalog, [
+      ...buildValuesFileOptions(valuesFile),
+      option,
+    ])
+  const access = selectEtcdMember(
+    getDeployedEtcdAccess(from, from.deployedEtcd),
+    from.deployedEtcd.pods[0] ?? null,
+  )
+  const claimRefs = listMemberClaims(from.deployedEtcd).map((claim) => `pvc/${claim}`)
+  const job = findBackupCronJob(from)
+  return runWithWorkFolder(
+    ...defineSharedFunctions(from),
+    defineShellFunction(
+      'save_snapshot',
+      // The backup has a work folder of its own.
+      shellCode`name_file="$work/name"; rm -f "$name_file"`,
+      buildEtcdBackupScript(access, [shellCode`echo "$backup" > "$name_file"`]),
+      shellCode`BACKUP=$(cat "$name_file")`,
+    ),
+    defineShellFunction(
+      'unpack_snapshot',
+      buildLoopOverWords('member', to.deployedEtcd.pods, shellCode`rm -rf "$work/$member"`),
+      ...restore.unpackCommands,
+    ),
+    lock.readFields(from, 'generation', '{.metadata.generation}'),
+    ...lock.buildFindLastRunCommands(from),
+    shellCode`load_variables; read_release`,
+    shellCode`test -n "$last_run" || old_revision=$revision`,
+    checks.buildCheckChartCommand(from),
+    runIf(shellCode`test -z "$last_run"`, ...checks.buildCheckStateCommands(from)),
+    ...checks.buildCheckValuesCommands(
+      from,
+      buildReadOldManifests(from),
+      'Helm has other values than this plan starts from. If the rebuild has finished, go on with the next step. Otherwise, plan again with the output of "helm get values".',
+    ),
+    ...checks.buildCheckValuesCommands(
+      to,
+      deploy(dryRunOption),
+      `${valuesFile} has other values than this plan was made for.`,
+    ),
+    ...checks.buildCheckRightsCommands(from),
+    ...checks.buildCheckClassCommands(to),
+    runIf(
+      shellCode`test -z "$last_run"`,
+      ...lock.buildTryGateCommands(from),
+      kubectl(from, 'delete', from.deployedEtcd.kindAndName, ...claimRefs, dryRunOption),
+      buildDryRunCheck(to, [restore.dryRun], listNamedWorkloads(from)),
+      shellCode`first_cluster=`,
+      compareMembers(
+        from,
+        '"$cluster" = "${first_cluster:=$cluster}"',
+        'etcd is split into several clusters. Repair it first.',
+      ),
+      // A trial, which proves the programs.
+      shellCode`save_snapshot; unpack_snapshot`,
+      ...buildRetainVolumesCommands(from),
+      shellCode`retain_claims`,
+      shellCode`BACKUP= expected= old_volumes= was_suspended=`,
+      buildLoopOverWords(
+        'claim',
+        claimRefs,
+        lock.readFields(from, 'volume', '{.spec.volumeName}', wordWithShellVariables('$claim')),
+        shellCode`old_volumes="$old_volumes $volume"`,
+      ),
+      ...(job ? [lock.readFields(from, 'was_suspended', '{.spec.suspend}', `cronjob/${job.name}`)] : []),
+      ...buildCheckNoBackupCommands(from),
+      lock.buildLockCommand(from),
+    ),
+    runIf(shellCode`test -n "$last_run"`, lock.buildTakeOverCommand(from), shellCode`load_variables`),
+    shellCode`stop_control_plane`,
+    // Only once, because etcd may be empty in a later run.
+    runIf(
+      shellCode`test -z "$BACKUP"`,
+      compareMembers(
+        from,
+        '"$fingerprint" = "${expected:=$fingerprint}"',
+        'the old members have different data. Go back.',
+      ),
+      shellCode`save_snapshot`,
+      lock.buildRecordSnapshotCommand(from),
+    ),
+    buildShellAssertion(
+      shellCode`test -s "$BACKUP"`,
+      'this file with the final snapshot is not in the current directory. Bring it here, or go back.',
+      shellCode`echo "$BACKUP" >&2`,
+    ),
+    shellCode`unpack_snapshot; read_release; remove_etcd`,
+    buildLoopOverVariable(
+      'volume',
+      'old_volumes',
+      readPhase(from),
+      buildShellAssertion(
+        shellCode`test "$phase" = Released`,
+        'the new claims would get the old volumes. Finish the way back first.',
+      ),
+    ),
+    checkLock,
+    deploy(keepHistory),
+    expectNextRevision,
+    shellCode`stop_control_plane`,
+    // etcd starts empty first, so that its own scheduling rules place the new volumes.
+    buildWaitForRolloutCommand(to, to.deployedEtcd),
+    ...restore.replaceDataCommands,
+    // A half-restored etcd reports that it is healthy.
+    compareMembers(
+      to,
+      '"$fingerprint" = "$expected"',
+      'this member has other data than the old etcd. Run the block again.',
+    ),
+    ...buildStartCommands(to, to.controlPlane.replicas),
+    shellCode`echo 'Done: etcd is rebuilt.'`,
+  )
+}
+
+/** It needs no snapshot, and only a quorum of the old members. */
+export function buildWayBackScript(from: checks.EtcdContext): PrintedCommand {
+  return runWithWorkFolder(
+    ...defineSharedFunctions(from),
+    defineShellFunction(
+      'has_quorum',
+      buildLoopOverWords('member', from.deployedEtcd.pods, shellCode`if read_member; then return 0; fi`),
+      shellCode`return 1`,
+    ),
+    ...lock.buildFindLastRunCommands(from),
+    buildShellAssertion(
+      shellCode`test -n "$last_run"`,
+      'no rebuild is unfinished. To undo a finished one, plan a rebuild with the old values: the old volumes are out of date.',
+    ),
+    lock.buildTakeOverCommand(from),
+    shellCode`load_variables; stop_control_plane; read_release`,
+    shellCode`wanted_revision=$revision`,
+    runIf(
+      shellCode`test -n "$BACKUP" || test "$revision" != "$old_revision"`,
+      assignShellVariable('found', buildReadOldManifests(from)),
+      buildLoopOverVariable('volume', 'old_volumes', readPhase(from)),
+      shellCode`remove_etcd`,
+      buildLoopOverVariable('volume', 'old_volumes', checkLock, ...buildReserveVolumeCommands(from, volume)),
+      checkLock,
+      buildReleaseHelmCommand(from, 'rollback', wordWithShellVariables('$old_revision'), keepHistory),
+      expectNextRevision,
+      shellCode`stop_control_plane`,
+    ),
+    waitForOldVolumes(from, '='),
+    buildRetryLoop(shellCode`has_quorum`),
+    ...buildStartCommands(from, '#$old_replicas'),
+    shellCode`echo 'Done: etcd runs on its old volumes.'`,
+  )
+}
+
+const buildReadOldManifests = (context: checks.EtcdContext): PrintedCommand =>
+  buildReleaseHelmCommand(context, 'get manifest', ['--revision', wordWithShellVariables('$old_revision')])
+
+const readPhase = (context: checks.EtcdContext): PrintedCommand =>
+  assignShellVariable('phase', buildReadVolumeCommand(context, volume, '.status.phase'))
+
+function waitForOldVolumes(context: checks.EtcdContext, comparison: '=' | '!='): PrintedCommand {
+  const condition = shellCode`${readPhase(context)} && test "$phase" ${{ shellText: comparison }} Bound`
+  return buildLoopOverVariable('volume', 'old_volumes', buildRetryLoop(condition))
+}
+
+function compareMembers(
+  { deployedEtcd }: checks.EtcdContext,
+  comparison: string,
+  reason: string,
+): PrintedCommand {
+  const printMember = shellCode`echo "$member" >&2`
+  return buildLoopOverWords(
+    'member',
+    deployedEtcd.pods,
+    buildShellAssertion(
+      shellCode`read_member`,
+      'this member is empty, or does not answer with a quorum.',
+      printMember,
+    ),
+    buildShellAssertion(shellCode`test ${{ shellText: comparison }}`, reason, printMember),
+  )
+}
+
+/** The backup job would store the empty etcd, and delete a good backup for it. */
+function buildSuspendCommands(context: checks.EtcdContext, value: string): readonly PrintedCommand[] {
+  const job = findBackupCronJob(context)
+  const patch = { shellText: `'{"spec":{"suspend":'${value}'}}'` }
+  return job ? [kubectl(context, 'patch', `cronjob/${job.name}`, ['--patch', patch])] : []
+}
+
+function buildCheckNoBackupCommands(context: checks.EtcdContext): readonly PrintedCommand[] {
+  const job = findBackupCronJob(context)
+  if (!job) return []
+  return [
+    lock.readFields(context, 'active', '{.status.active}', `cronjob/${job.name}`),
+    buildShellAssertion(
+      shellCode`test -z "$active"`,
+      'a backup job is running. Run the block again when it has ended.',
+    ),
+  ]
+}
+
+/** The job is resumed first, because no run can follow the unlock. */
+const buildStartCommands = (context: checks.EtcdContext, replicas: number | '#$old_replicas') => [
+  shellCode`stop_control_plane; read_release`,
+  buildShellAssertion(
+    shellCode`test "$revision" = "$wanted_revision"`,
+    'something else has deployed meanwhile. Run the block again.',
+  ),
+  ...buildSuspendCommands(context, '"${was_suspended:-false}"'),
+  lock.buildUnlockCommand(context, replicas),
+  buildWaitForRolloutCommand(context, context.controlPlane),
+]
+
+/** Prints each key that does not expire, with the revision of its last change. */
+const listKeysProgram = String.raw`$1 == "\"Key\"" { key = $0 } $1 == "\"ModRevision\"" { revision = $3 } $1 == "\"Lease\"" && $3 == 0 { print key, revision }`
+
+function defineSharedFunctions(context: checks.EtcdContext): readonly PrintedCommand[] {
+  const { deployedEtcd: etcd } = context
+  const access = {
+    ...getDeployedEtcdAccess(context, etcd),
+    memberPodRef: wordWithShellVariables('pod/$member'),
+    mayLackEtcdctl: false,
+  }
+  const options: ShellOption[] = [
+    ['--prefix'],
+    ['--keys-only'],
+    ['--write-out', 'fields'],
+    ['--command-timeout', '2m'],
+  ]
+  const listClaims = kubectl(context, 'get', 'pvc', [
+    '--output',
+    String.raw`jsonpath={range .items[*]}{.metadata.name}={.spec.volumeName}{"\n"}{end}`,
+  ])
+  const retainPatch = {
+    metadata: { labels: { [oldEtcdLabel]: getClusterWideName(context) } },
+    spec: { persistentVolumeReclaimPolicy: 'Retain' },
+  }
+  const deleteOptions: ShellOption[] = [['--ignore-not-found'], ['--timeout', '5m']]
+  return [
+    assignShellVariable('run', wordWithShellVariables('$(date +%s)-${work##*.}')),
+    defineShellFunction('check_lock', ...lock.buildCheckLockCommands(context)),
+    defineShellFunction('load_variables', ...lock.buildLoadVariablesCommands(context)),
+    defineShellFunction(
+      'read_release',
+      assignShellVariable(
+        'found',
+        buildReleaseHelmCommand(context, 'history', ['--max', '1'], ['--output', 'json']),
+      ),
+      shellCode`revision=$(printf '%s\n' "$found" | sed 's/^[^0-9]*\([0-9]*\).*/\1/')`,
+    ),
+    // The calls are chained, because `set -e` has no effect in a condition. The count ends a complete list.
+    defineShellFunction(
+      'read_member',
+      chainCommands(
+        shellCode`${etcdctl(access, 'get', '/', ...options)} ${redirectToFile(getWorkFilePath('keys'))}`,
+        shellCode`grep -q '^"Count"' "$work/keys"`,
+        shellCode`cluster=$(grep '^"ClusterID"' "$work/keys")`,
+        shellCode`awk ${listKeysProgram} "$work/keys" > "$work/list"`,
+        shellCode`grep -q /namespaces/kube-system "$work/list"`,
+        shellCode`fingerprint=$(cksum < "$work/list")`,
+      ),
+    ),
+    defineShellFunction(
+      'stop_control_plane',
+      checkLock,
+      ...buildStopWorkloadCommands(context, context.controlPlane),
+      ...buildSuspendCommands(context, 'true'),
+      ...buildCheckNoBackupCommands(context),
+    ),
+    // By name, which also finds the claims of former members.
+    defineShellFunction(
+      'retain_claims',
+      assignShellVariable('claims', listClaims),
+      shellCode`claims=$(printf '%s\n' "$claims" | sed -n ${`/^data-${etcd.name}-[0-9][0-9]*=/p`})`,
+      buildLoopOverVariable(
+        'claim',
+        'claims',
+        assignShellVariable('volume', wordWithShellVariables('${claim#*=}')),
+        shellCode`test -n "$volume" || continue`,
+        buildPatchVolumeCommand(context, volume, retainPatch),
+        assignShellVariable(
+          'policy',
+          buildReadVolumeCommand(context, volume, '.spec.persistentVolumeReclaimPolicy'),
+        ),
+        buildShellAssertion(
+          shellCode`test "$policy" = Retain`,
+          'a volume of etcd does not keep the policy Retain.',
+        ),
+      ),
+    ),
+    // The retention policy may delete the claims with their StatefulSet.
+    defineShellFunction(
+      'remove_etcd',
+      shellCode`retain_claims; check_lock`,
+      kubectl(
+        context,
+        'delete',
+        etcd.kindAndName,
+        `pod/${etcd.name}-restore`,
+        ['--cascade', 'foreground'],
+        ...deleteOptions,
+      ),
+      shellCode`retain_claims`,
+      buildLoopOverVariable(
+        'claim',
+        'claims',
+        checkLock,
+        kubectl(context, 'delete', wordWithShellVariables('pvc/${claim%=*}'), ...deleteOptions),
+      ),
+      waitForOldVolumes(context, '!='),
+    ),
+  ]
+}
