@@ -129,6 +129,8 @@ export interface CommandStep {
    * to wait for it.
    */
   readonly parts: readonly StepPart[]
+  /** Extra content that is shown below the parts. */
+  readonly ending?: React.ReactNode
 }
 
 interface StepTable {
@@ -183,13 +185,14 @@ function renderStepPart(part: StepPart, index: number): React.JSX.Element {
 export function CommandSteps({ steps }: { readonly steps: readonly CommandStep[] }): React.JSX.Element {
   return (
     <ol className={styles['steps']}>
-      {steps.map(({ title, aside, parts }, index) => (
+      {steps.map(({ title, aside, parts, ending }, index) => (
         <li key={`${index} ${title}`}>
           <div className={styles['head']}>
             <h2>{title}</h2>
             {aside}
           </div>
           {parts.map(renderStepPart)}
+          {ending}
         </li>
       ))}
     </ol>

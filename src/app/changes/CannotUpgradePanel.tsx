@@ -18,13 +18,19 @@ interface CannotUpgradePanelProps {
   readonly analysis: ChangeAnalysis
   readonly config: Config
   readonly plan: Plan
+  readonly rebuildFold: React.ReactNode
 }
 
 /**
  * Shown instead of the upgrade commands if a running virtual cluster cannot be changed in this way. It offers
  * to revert each refused change, or to start a new virtual cluster.
  */
-export function CannotUpgradePanel({ analysis, config, plan }: CannotUpgradePanelProps): React.JSX.Element {
+export function CannotUpgradePanel({
+  analysis,
+  config,
+  plan,
+  rebuildFold,
+}: CannotUpgradePanelProps): React.JSX.Element {
   const refusals = useMemo(
     () => pickRefusals(describeRunningChanges(config, analysis, pageActionEnvironment)),
     [config, analysis],
@@ -38,6 +44,7 @@ export function CannotUpgradePanel({ analysis, config, plan }: CannotUpgradePane
     ({ edits }) => edits?.every(({ path }) => !keptPaths.some((kept) => doPathsOverlap(kept, path))) === true,
   )
   const rowCount = refusals.rows.length
+  const canRebuild = analysis.listEtcdRebuildObstacles()?.length === 0
   // Despite its name, this class only gives a message its padding and muted text.
   const messageBoxClass = styles['same']
   return (
@@ -56,11 +63,7 @@ export function CannotUpgradePanel({ analysis, config, plan }: CannotUpgradePane
         )}
       </ChangeTable>
       <div className={messageBoxClass}>
-        <p>
-          {rowCount > 1
-            ? t`There are no commands until these changes are reverted.`
-            : t`There are no commands until this change is reverted.`}
-        </p>
+        <p>{describeMissingCommands(rowCount, canRebuild)}</p>
         {otherRevertingSteps.map((step) => (
           <p key={step.id}>
             <StepFixButton step={step} />
@@ -71,8 +74,12 @@ export function CannotUpgradePanel({ analysis, config, plan }: CannotUpgradePane
             <a href="#start">{t`Revert a change, or choose another version`}</a>
           </p>
         )}
+        {rebuildFold}
         <p>
-          {t`To make the change, install a second virtual cluster, migrate the workloads, then delete this one. The two must not share a database, an external etcd, a backup location or a host name.`}
+          {canRebuild
+            ? t`Or install a second virtual cluster, migrate the workloads, then delete this one.`
+            : t`To make the change, install a second virtual cluster, migrate the workloads, then delete this one.`}{' '}
+          {t`The two must not share a database, an external etcd, a backup location or a host name.`}
         </p>
         <p>
           <Button onClick={openReplacementCluster}>{t`Start a new cluster with these values`}</Button>
@@ -80,6 +87,13 @@ export function CannotUpgradePanel({ analysis, config, plan }: CannotUpgradePane
       </div>
     </Panel>
   )
+}
+
+function describeMissingCommands(rowCount: number, canRebuild: boolean): string {
+  if (canRebuild) return t`A plain upgrade cannot do this, but a rebuild of etcd can.`
+  return rowCount > 1
+    ? t`There are no commands until these changes are reverted.`
+    : t`There are no commands until this change is reverted.`
 }
 
 /** A change that only needs manual steps is not refused: the plan has them once the others are reverted. */

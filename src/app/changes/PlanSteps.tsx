@@ -21,17 +21,24 @@ interface PlanStepsProps {
   readonly isFileFirst: boolean
   /** The optional upgrades have files, which the main download leaves out. */
   readonly hasOptionalDownload: boolean
+  readonly endingsByStepId?: Readonly<Record<string, React.ReactNode>>
 }
 
 /** Shows the required steps. The steps for recovery and the optional ones are in collapsed sections. */
-export function PlanSteps({ steps, isFileFirst, hasOptionalDownload }: PlanStepsProps): React.JSX.Element {
+export function PlanSteps({
+  steps,
+  isFileFirst,
+  hasOptionalDownload,
+  endingsByStepId,
+}: PlanStepsProps): React.JSX.Element {
   const optionalBackup = steps.find(({ id, isOptional }) => id === 'back-up' && isOptional)
   const upgradeSteps = steps.filter((step) => !isRecoveryStep(step) && step !== optionalBackup)
   const requiredSteps = upgradeSteps.filter(({ isOptional }) => !isOptional)
   const optionalSteps = upgradeSteps.filter(({ isOptional }) => isOptional)
   // The backup comes before step 1, so it needs its own check that this is the right cluster.
   const backupSteps = optionalBackup ? [...steps.filter(({ id }) => id === 'check'), optionalBackup] : []
-  const convert = (list: readonly PlanStep[]) => list.map((step) => toCommandStep(step, isFileFirst))
+  const convert = (list: readonly PlanStep[]) =>
+    list.map((step) => ({ ...toCommandStep(step, isFileFirst), ending: endingsByStepId?.[step.id] }))
   const joinsFirstSteps = optionalBackup && requiredSteps[1]?.id === 'edit-files'
   const { shell } = useExportOptions()
   return (

@@ -13,6 +13,7 @@ import { PlanSteps } from './PlanSteps.tsx'
 import { InstallerFieldTable } from './InstallerFields.tsx'
 import { messages } from './messages.ts'
 import { CannotUpgradePanel } from './CannotUpgradePanel.tsx'
+import { EtcdRebuildFold } from './EtcdRebuildFold.tsx'
 import { RequiredFixes } from './RequiredFixes.tsx'
 import { MissingValuesPanel } from './MissingValuesPanel.tsx'
 import { buildPullRequestText } from './upgrade-files.ts'
@@ -169,9 +170,10 @@ interface PlanBodyProps {
   readonly analysis: ChangeAnalysis
   readonly plan: Plan
   readonly fileChange: FileChangePlan | null
+  readonly rebuildFold: React.ReactNode
 }
 
-interface PlanSectionProps extends PlanBodyProps {
+interface PlanSectionProps extends Omit<PlanBodyProps, 'rebuildFold'> {
   readonly config: Config
   readonly previous: RunningReleaseState
 }
@@ -185,6 +187,7 @@ function PlanSection({ analysis, config, plan, fileChange, previous }: PlanSecti
   const hasIntermediateVersions = plan.intermediateUpgrades.length > 0
   // Unlike `previous`, the analysis has loaded the catalog of the running chart.
   const runningVersion = analysis.runningRelease.catalog.chartVersion
+  const rebuildFold = <EtcdRebuildFold analysis={analysis} config={config} fileChange={fileChange} />
   return (
     <>
       {needsInstallVersion && <InstallVersionQuestion runningRelease={previous} />}
@@ -193,9 +196,9 @@ function PlanSection({ analysis, config, plan, fileChange, previous }: PlanSecti
         <UpgradeVersionSequence runningVersion={runningVersion} plan={plan} />
       )}
       {canUpgrade ? (
-        <PlanBody analysis={analysis} plan={plan} fileChange={fileChange} />
+        <PlanBody analysis={analysis} plan={plan} fileChange={fileChange} rebuildFold={rebuildFold} />
       ) : (
-        <CannotUpgradePanel analysis={analysis} config={config} plan={plan} />
+        <CannotUpgradePanel analysis={analysis} config={config} plan={plan} rebuildFold={rebuildFold} />
       )}
     </>
   )
@@ -205,7 +208,7 @@ function PlanSection({ analysis, config, plan, fileChange, previous }: PlanSecti
  * Shows the steps of the plan, the fixes that they ask for, and a button that copies a description for a pull
  * request.
  */
-function PlanBody({ analysis, plan, fileChange }: PlanBodyProps): React.JSX.Element {
+function PlanBody({ analysis, plan, fileChange, rebuildFold }: PlanBodyProps): React.JSX.Element {
   if (plan.steps.length === 0) return <p className={styles['none']}>{messages.nothingToDo()}</p>
   // A plan with upgrades is long and starts with the steps that ask for fixes, so the fixes go above it.
   // Otherwise they go below.
@@ -217,6 +220,7 @@ function PlanBody({ analysis, plan, fileChange }: PlanBodyProps): React.JSX.Elem
         steps={plan.stepsForDisplay}
         isFileFirst={offersFileFirst(fileChange)}
         hasOptionalDownload={Boolean(fileChange?.optionalPatches.length)}
+        endingsByStepId={{ 'check-zones': rebuildFold }}
       />
       {!areFixesAboveSteps && <RequiredFixes plan={plan} />}
       <div>

@@ -32,6 +32,11 @@ export async function downloadUpgradeValues(upgradePlan: Plan): Promise<void> {
   warnIfExportOmitsInputs()
 }
 
+export async function downloadRebuildValues(fileName: string, release: RenderedRelease): Promise<void> {
+  downloadFile(fileName, await buildValuesFile(release), 'application/octet-stream')
+  warnIfExportOmitsInputs()
+}
+
 /** Downloads the patches that make the change in the user's files, or those of the optional upgrades. */
 export async function downloadUserFilePatches({ isOptional = false } = {}): Promise<void> {
   await downloadFileOrZip(await waitForPatches({ isOptional }), isOptional ? 'optional-patches' : 'patches')

@@ -16,6 +16,7 @@ import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../../repositories/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
 import { completeOpenFilePatch } from '../../wizard/steps/start/open-file.ts'
+import { secondClusterMarker } from '../base/form/confirmed-checks.ts'
 import { notify } from '../base/state/notices.ts'
 import { openOutputTab } from '../base/state/output-view.ts'
 import { setReceivedLink } from '../base/routing/received-link.ts'
@@ -205,13 +206,17 @@ function openImportedValues(imported: ImportedRelease, releasePatch: ConfigPatch
  * commands cannot affect the running one.
  */
 export function openReplacementCluster(): void {
-  const { release, cluster } = getWizardState().config
+  const { release, cluster, confirmedChecks } = getWizardState().config
   const installerId = cluster.previous?.installer?.tool
   const newNames = { name: `${release.name}-2`, namespace: `${release.namespace}-2` }
   // The renaming is an ordinary edit, so that settings that depend on the names are adapted.
   const renameAction: Action = { type: 'edit', patch: { release: newNames } }
   openConfiguration(
-    { release: { isUpgrade: false }, cluster: { previous: null, tool: installerId } },
+    {
+      release: { isUpgrade: false },
+      cluster: { previous: null, tool: installerId },
+      confirmedChecks: [...confirmedChecks, secondClusterMarker],
+    },
     renameAction,
   )
 }

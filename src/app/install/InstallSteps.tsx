@@ -26,6 +26,8 @@ import {
 import { StepBody } from './StepBody.tsx'
 import type { InstallGuide } from '../../wizard/delivery/guides.ts'
 import { FreeAlternativesOffer } from './FreeAlternativesOffer.tsx'
+import { StatusText } from '../../ui/Panel.tsx'
+import { secondClusterMarker } from '../base/form/confirmed-checks.ts'
 import { getBaseName } from '../../core/index.ts'
 import { TrialRow } from './TrialRow.tsx'
 import { HostCheckResults } from './Checklist.tsx'
@@ -84,6 +86,11 @@ function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
   const isMainStep = step === findMainInstallStep(guide)
   const isHostCheck = step.id === stepIds.checkHost && hasHostCluster
   const expectedResult = step.result
+  const hasDeployedEtcd = useWizard(({ view }) => view.topology.store === 'deployed-etcd')
+  const describeUnchangeable = hasDeployedEtcd
+    ? messages.unchangeableSettingsWithDeployedEtcd
+    : messages.unchangeableSettings
+  const isSecondCluster = useWizard(({ config }) => config.confirmedChecks.includes(secondClusterMarker))
   return (
     <li>
       <div className={styles['head']}>
@@ -93,6 +100,7 @@ function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
         {isHostCheck && <HostCheckButton />}
         {isMainStep && guide.canInlineValues && <CommandFormChoice guide={guide} />}
       </div>
+      {isMainStep && isSecondCluster && <StatusText tone="warning">{messages.startsEmpty()}</StatusText>}
       <StepFiles step={step} guide={guide} />
       {isHostCheck ? (
         <HostCheckResults rows={step.checklist ?? []} />
@@ -104,7 +112,7 @@ function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
       {isMainStep && (
         <p>
           {guide.valuesFileReason && !runsInUserShell && messages.copyToServer()}{' '}
-          {hasHostCluster ? messages.unchangeableSettings() : messages.unchangeableSettingsWithoutHost()}
+          {hasHostCluster ? describeUnchangeable() : messages.unchangeableSettingsWithoutHost()}
         </p>
       )}
       {step.id === stepIds.waitUntilRunning && (

@@ -20,7 +20,8 @@ import type { Config, RunningReleaseState } from '../config.ts'
 import type { ChartRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject } from '../text/json.ts'
 import { type RenderedConfig, renderConfig, type LoadedChart } from '../chart/render-config.ts'
-import { resolveDeploymentMode } from './assumptions/assume.ts'
+import { listEtcdRebuildObstacles } from './changes/etcd-rebuild.ts'
+import { resolveDeploymentMode, resolveInstaller } from './assumptions/assume.ts'
 
 // Works out what a config would do to a virtual cluster that is already running (`config.cluster.previous`).
 // It renders the chart twice, with the running values and with the new ones, and compares the results.
@@ -135,6 +136,7 @@ export function analyseRunningChanges(
     chart: loadedChart,
     render: (overrides) => renderReleaseForComparison({ ...config, overrides }, loadedChart, fastEncodings),
     describeWorstEffect: createWorstEffectDescriber(comparison, takesSeveralUpgrades ? null : 1),
+    listEtcdRebuildObstacles: () => listEtcdRebuildObstacles(comparison, resolveInstaller(config)),
     findStoreWorkaround: (store) => findStoreWorkaround(comparison.runningRelease, store),
     isKubernetesDowngrade: (tag) => isKubernetesDowngrade(comparison.runningRelease, tag),
   }

@@ -22,8 +22,14 @@ export type EtcdRebuild =
   | { readonly isPossible: true; readonly steps: readonly PlanStep[] }
   | { readonly isPossible: false; readonly obstacles: readonly string[] }
 
-/** Returns null if the change is not one that a rebuild makes. */
-export function planEtcdRebuild(input: PlanInput, { hasMissingValues = false } = {}): EtcdRebuild | null {
+/**
+ * Returns null if the change is not one that a rebuild makes.
+ * @param valuesFileName the name under which the user saves the new values, if they are in no file yet
+ */
+export function planEtcdRebuild(
+  input: PlanInput,
+  { hasMissingValues = false, valuesFileName = '' } = {},
+): EtcdRebuild | null {
   const { runningRelease, newRelease } = input
   const effects = listChangeEffects(runningRelease, newRelease)
   const isInDoubt = hasMissingValues || input.hasLegacyValuesFormat === true
@@ -45,7 +51,7 @@ export function planEtcdRebuild(input: PlanInput, { hasMissingValues = false } =
 
   const userFile = input.files?.newStateFile
   const file = planFileForState({ ...input, hasInstallerFile: false }, newRelease)
-  const script = buildRebuildScript(from, to, userFile ?? file.name)
+  const script = buildRebuildScript(from, to, userFile ?? (valuesFileName || file.name))
   if (!script) return null
   const saveBlocks = userFile === undefined ? (input.buildSaveFilesBlocks?.([file]) ?? []) : []
   const steps = [

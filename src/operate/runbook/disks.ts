@@ -14,6 +14,7 @@ import {
 } from '../../core/text/shell/compose.ts'
 import type { RunbookContext } from './runbook-context.ts'
 import { type CommandTarget, kubectl, type RunbookSection, runbookBlock } from './write.ts'
+import { describeEtcdClassChange } from '../../core/cluster/changes/effects/immutable-field-effects.ts'
 
 // The runbook's section "Check the disks". etcd times its own syncs, so asking it creates nothing, whereas a
 // test pod could use up a static volume.
@@ -42,7 +43,9 @@ export function buildDisksSection(context: RunbookContext): RunbookSection | nul
         t`"not checked": the line says why. A new member may need several minutes to reach 500 syncs.`,
       ]),
       runbookBlock.text(
-        t`Changing the class needs new volumes: restore a backup into a new virtual cluster on SSDs. Only if this one is still empty, remove it with its volume claims and install it again.`,
+        context.topology.store === 'deployed-etcd'
+          ? describeEtcdClassChange()
+          : t`Changing the class needs new volumes: restore a backup into a new virtual cluster on SSDs. Only if this one is still empty, remove it with its volume claims and install it again.`,
       ),
     ],
   }

@@ -1,5 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { summariseEffect } from '../../core/cluster/changes/effect.ts'
+import { describeEtcdClassChange } from '../../core/cluster/changes/effects/immutable-field-effects.ts'
 import { storeDisplayNames } from '../../core/cluster/topology/stores.ts'
 import type { Json, Path } from '../../core/text/json.ts'
 import { formatPath, getAtPath } from '../../core/text/values/tree.ts'
@@ -90,7 +91,11 @@ function listWorkloadRows(context: RunbookContext): readonly SettingRow[] {
   if (context.deployedEtcd) {
     const replicasPath = [...deployedEtcdPath, 'highAvailability', 'replicas']
     rows.push(
-      buildSettingRow(context, replicasPath, t`A different number breaks the etcd cluster.`),
+      buildSettingRow(
+        context,
+        replicasPath,
+        t`A different number takes a rebuild of etcd: a plain upgrade breaks it.`,
+      ),
       ...listStatefulSetRows(context, deployedEtcdPath),
     )
   }
@@ -101,6 +106,8 @@ function listWorkloadRows(context: RunbookContext): readonly SettingRow[] {
 function listStatefulSetRows(context: RunbookContext, statefulSetPath: Path): readonly SettingRow[] {
   const policyPath = [...statefulSetPath, 'scheduling', 'podManagementPolicy']
   const claimPath = [...statefulSetPath, 'persistence', 'volumeClaim']
+  const classChange =
+    statefulSetPath === deployedEtcdPath ? describeEtcdClassChange() : summariseEffect('claim-class-fixed')
   return [
     buildSettingRow(context, policyPath, summariseEffect('pod-management-fixed')),
     buildSettingRow(
@@ -108,7 +115,7 @@ function listStatefulSetRows(context: RunbookContext, statefulSetPath: Path): re
       [...claimPath, 'size'],
       t`Can be expanded manually, see "Scale". Volumes cannot shrink.`,
     ),
-    buildSettingRow(context, [...claimPath, 'storageClass'], summariseEffect('claim-class-fixed')),
+    buildSettingRow(context, [...claimPath, 'storageClass'], classChange),
     buildSettingRow(context, [...claimPath, 'accessModes'], summariseEffect('field-fixed')),
   ]
 }

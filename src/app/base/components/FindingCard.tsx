@@ -109,9 +109,12 @@ const FixDialog = createLazyComponent(
   },
 )
 
-/** Returns the label of the button that leads to the upgrade steps, or to the move to a new cluster. */
-export const formatUpgradeWorkaroundTitle = (workaround: UpgradeWorkaround): string =>
-  workaround === 'steps' ? t`Show the steps` : t`Move to a new cluster`
+/** Returns the label of the button that leads to Apply, for a change that a plain upgrade cannot make. */
+export function formatUpgradeWorkaroundTitle(workaround: UpgradeWorkaround): string {
+  if (workaround === 'steps') return t`Show the steps`
+  const obstacles = getWizardState().view.runningChanges?.listEtcdRebuildObstacles()
+  return obstacles?.length === 0 ? t`Rebuild etcd` : t`Move to a new cluster`
+}
 
 interface FindingCardProps {
   readonly finding: Finding

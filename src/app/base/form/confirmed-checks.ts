@@ -23,3 +23,6 @@ export function needsConfirmation(id: string, { hostCheckResults }: DerivedView)
   const check = hostCheckResults.find((result) => result.id === id)
   return check?.isMet === null && ['Software', 'WorkerNodes'].includes(check.requiredObject.kind)
 }
+
+/** Not a check: marks a copy of a running cluster's values, in the one list that outlasts edits and reloads. */
+export const secondClusterMarker = 'second-cluster'

@@ -37,6 +37,7 @@ const messages = {
   podCount: (count: number) => (count === 1 ? t`1 pod` : t`${count} pods`),
   notGuaranteed: () => t`Not guaranteed`,
   needsNewCluster: () => t`Needs a new virtual cluster`,
+  needsEtcdRebuild: () => t`Needs a rebuild of etcd`,
 }
 
 export function FailureCards(): React.JSX.Element {
@@ -136,7 +137,8 @@ function AnswerCard({
 
 /** The last line of a card: what the answer needs, such as `3 nodes · 8 pods`, or why it does not hold. */
 function PreviewLine({ preview }: { readonly preview: FailureAnswerPreview }): React.JSX.Element {
-  if (preview.needsNewCluster) return <>{messages.needsNewCluster()}</>
+  if (preview.workaround === 'etcd-rebuild') return <>{messages.needsEtcdRebuild()}</>
+  if (preview.workaround === 'new-cluster') return <>{messages.needsNewCluster()}</>
   if (preview.isNotGuaranteed) {
     return (
       <>

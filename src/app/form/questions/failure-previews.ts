@@ -25,8 +25,8 @@ export interface FailureAnswerPreview {
    * answer.
    */
   readonly isNotGuaranteed: boolean
-  /** True if the running virtual cluster cannot change in this way. */
-  readonly needsNewCluster: boolean
+  /** What the answer takes, if an upgrade cannot change the running virtual cluster in this way. */
+  readonly workaround: 'new-cluster' | 'etcd-rebuild' | null
 }
 
 /** Selects the answer that matches the current replica counts. */
@@ -74,14 +74,12 @@ function buildPreview(answer: FailureAnswerPreview['answer'], state: WizardState
   const configWithAnswer = isCurrentAnswer
     ? state.config
     : computeConfigAfterAnswer('failures', answer, state.config)
-  // If an upgrade to this answer would cause an error, only a new virtual cluster can have the answer.
-  const needsNewCluster = causesNewUpgradeError(configWithAnswer, state.view)
   const stateWithAnswer = buildFormState(configWithAnswer, pageActionEnvironment)
   return {
     answer,
     podCountsPerComponent: countPodsPerComponent(stateWithAnswer),
     isNotGuaranteed: isFailureToleranceMissed(stateWithAnswer),
-    needsNewCluster,
+    workaround: findWorkaround(configWithAnswer, state.view),
   }
 }
 
@@ -93,11 +91,13 @@ function countPodsPerComponent({ config, view }: ConfigWithView): readonly numbe
   ]
 }
 
-function causesNewUpgradeError(newConfig: Config, currentView: DerivedView): boolean {
+function findWorkaround(newConfig: Config, currentView: DerivedView): FailureAnswerPreview['workaround'] {
   const hasRunningRelease = currentView.runningChanges !== null
-  if (!hasRunningRelease) return false
+  if (!hasRunningRelease) return null
   const currentErrorNames = listUpgradeErrorNames(currentView)
-  return listUpgradeErrorNames(deriveConfigView(newConfig)).some((name) => !currentErrorNames.includes(name))
+  const newView = deriveConfigView(newConfig)
+  if (listUpgradeErrorNames(newView).every((name) => currentErrorNames.includes(name))) return null
+  return newView.runningChanges?.listEtcdRebuildObstacles()?.length === 0 ? 'etcd-rebuild' : 'new-cluster'
 }
 
 /** Names the errors that upgrading the running virtual cluster to these values would cause. */

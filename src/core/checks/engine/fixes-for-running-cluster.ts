@@ -133,7 +133,7 @@ function applyOutcomes(finding: Finding, fixes: readonly FixWithOutcome[], conte
   const cautiousMessage = isCautionNeeded
     ? t`${message} On a running virtual cluster, the fix may keep a pod from its volume: see the upgrade plan.`
     : appendCaution(message, mainOutcome)
-  const findingWithoutFix = { ...otherFields, message: cautiousMessage }
+  const findingWithoutFix = { ...otherFields, message: finding.namesWayOut ? message : cautiousMessage }
   if (!mainFix) return findingWithoutFix
   if (alternatives.length === 0) return { ...findingWithoutFix, fix: mainFix }
   return { ...findingWithoutFix, fix: mainFix, alternatives }

@@ -286,6 +286,7 @@ const stepsThatKeepValueForGood: ReadonlySet<RemedyStepId> = new Set(['keep-valu
 const manualSteps: ReadonlySet<RemedyStepId> = new Set([
   'orphan-statefulset', // Delete the StatefulSet, but not its pods.
   'orphan-service', // Delete the Service, but not what it owns.
+  'check-zones',
   'move-data-first',
   'try-on-a-copy',
   'newest-etcd-35-first', // Install the latest etcd 3.5 before 3.6.

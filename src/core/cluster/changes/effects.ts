@@ -41,6 +41,8 @@ export interface ChangeAnalysis {
   /** Renders the new release with other overrides. */
   readonly render: (overrides: JsonObject) => RenderedRelease
   readonly describeWorstEffect: () => WorstEffectTexts
+  /** Null unless the change is one for a rebuild of etcd; empty if nothing is known to be in its way. */
+  readonly listEtcdRebuildObstacles: () => readonly string[] | null
   /** The form asks these two before a choice is made. */
   readonly findStoreWorkaround: (store: Store) => UpgradeWorkaround | undefined
   readonly isKubernetesDowngrade: (tag: string) => boolean

@@ -1,3 +1,4 @@
+import { rebuildGateRowPattern, rebuildPatterns, unfinishedRebuildCause } from '../cluster-state.ts'
 import { wrapInVclusterConnect } from '../commands.ts'
 import {
   componentsInAndOutsideVcluster,
@@ -412,11 +413,16 @@ export const schedulingSymptoms: readonly Symptom[] = [
     id: 'scheduling-gated',
     rankedAs: 'pod-without-node-or-volume',
     alsoOccursWithoutVcluster: true,
-    patterns: [/\bSchedulingGated\b/, /Scheduling is blocked due to non-empty scheduling gates/],
+    patterns: [
+      /\bSchedulingGated\b/,
+      /Scheduling is blocked due to non-empty scheduling gates/,
+      rebuildGateRowPattern,
+    ],
     meaning: 'A scheduling gate holds the pod back, so the scheduler does not look at it.',
     causes: [
       {
         title: 'The controller that set the gate has not released the pod',
+        excludingPatterns: rebuildPatterns,
         appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand:
           'kubectl get pods --output=custom-columns=NAME:.metadata.name,GATES:.spec.schedulingGates[*].name --namespace=$NS',
@@ -427,6 +433,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
           },
         ],
       },
+      unfinishedRebuildCause,
     ],
   },
   // Source: the code of the kubelet.

@@ -20,7 +20,7 @@ import {
 // The step in which the user checks that new scheduling rules leave each pod a node with its volume.
 
 const volumeColumns =
-  'custom-columns=NS:.spec.claimRef.namespace,CLAIM:.spec.claimRef.name,ONLY_ON:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values,LABEL:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].key'
+  'custom-columns=NS:.spec.claimRef.namespace,CLAIM:.spec.claimRef.name,STATUS:.status.phase,ONLY_ON:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values,LABEL:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].key'
 const nodeColumns = String.raw`custom-columns=NODE:.metadata.labels.kubernetes\.io/hostname,ZONE:.metadata.labels.topology\.kubernetes\.io/zone,TAINTS:.spec.taints[*].key`
 
 /** The step only reads, so it comes before the backup and the first upgrade. */
@@ -54,7 +54,7 @@ function buildListVolumesBlock(namespace: string): RunbookBlock {
     t`List the node or zone of each volume`,
     pipeCommands(
       buildShellCommand('kubectl get', 'persistentvolumes', ['--output', volumeColumns]),
-      buildShellCommand('grep -E', `^(NS|${namespace}) `),
+      buildShellCommand('grep -E', `^NS |^${namespace} +[^ ]+ +Bound `),
     ),
     t`ONLY_ON has the nodes or zones of a volume, and one matching zone is enough. [] matches only nodes without a zone, whose ZONE on AKS is a bare number. If LABEL is neither a zone nor a host name, compare with "kubectl get nodes --label-columns=LABEL". A volume with <none> has no node affinity, and passes. Stop if the claims below are not listed: nothing is checked then.`,
   )

@@ -62,7 +62,7 @@ const replicaRows: readonly FormRow[] = [
     {
       path: `${etcdStatefulSetPath}.highAvailability.replicas`,
       title: 'etcd members',
-      help: 'Cannot be changed later.',
+      help: 'A later change takes a rebuild of etcd.',
       format: 'positive',
       when: hasEtcdPods,
     },

@@ -52,7 +52,10 @@ const defineClaimRow = (persistencePath: string, when: ConfigCondition): FormRow
     {
       path: `${persistencePath}.volumeClaim.storageClass`,
       title: 'Storage class',
-      help: 'Must exist on the host cluster. Cannot be changed later.',
+      help:
+        persistencePath === etcdPersistencePath
+          ? 'Must exist on the host cluster. A later change takes a rebuild of etcd.'
+          : 'Must exist on the host cluster. Cannot be changed later.',
       format: 'dns-subdomain',
       suggestions: suggestStorageClassNames,
       describeValue: (state) =>

@@ -6,6 +6,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { tryBuildScaleUpEdits } from '../scheduling/keep-apart.ts'
+import { addEtcdWayOut } from '../release/etcd-way-out.ts'
 
 // These rules check the number of etcd members. Embedded etcd has one member in each control-plane pod, while
 // deployed etcd has its own StatefulSet.
@@ -120,7 +121,8 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
       const runningMembers = context.runningCluster?.topology.etcdReplicas ?? 0
       const suggestedCounts = suggestOddMemberCounts(context, { members, runningMembers })
       const fixFields = buildFixPerCount(suggestedCounts, buildDeployedMembersFix)
-      return [{ paths: [valuePaths.etcdReplicas], message: describeEvenMemberCount(members), ...fixFields }]
+      const message = describeEvenMemberCount(members)
+      return [addEtcdWayOut(context, { paths: [valuePaths.etcdReplicas], message, ...fixFields })]
     },
     examples: {
       bad: [deployedEtcdExample({ members: 2 }), deployedEtcdExample({ members: 4 })],
@@ -159,8 +161,9 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
       const isSmallDevCluster = controlPlaneReplicas <= 1 && cluster.intent === 'development'
       if (isSmallDevCluster) return []
       const finding = reportSingleMember(controlPlaneReplicas)
-      if (runningCluster) return [finding]
-      return [{ ...finding, fix: buildThreeMembersFix(context) }]
+      return [
+        addEtcdWayOut(context, runningCluster ? finding : { ...finding, fix: buildThreeMembersFix(context) }),
+      ]
     },
     examples: {
       bad: [

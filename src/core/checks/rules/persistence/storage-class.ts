@@ -13,6 +13,7 @@ import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/ru
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName } from '../../engine/wording.ts'
 import { holdsStore, judgeStoreDisk } from './disk-speed.ts'
+import { addEtcdWayOut } from '../release/etcd-way-out.ts'
 
 // These rules judge whether the storage class of each volume claim suits a database. Unless the user has
 // provided the real classes of the host cluster, the rules go by the name of the class and by the platform,
@@ -316,7 +317,7 @@ function reportHardDisk(context: RuleContext, effectiveClass: EffectiveClass): R
   const message = verdict + formatAdvice(context, effectiveClass, fixField)
   const finding = { paths: [classSetting.path], message, ...fixField }
   return holdsEtcdData(context, classSetting)
-    ? finding
+    ? addEtcdWayOut(context, finding)
     : { ...finding, title: t`HDD storage for the control plane` }
 }
 

@@ -11,6 +11,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { buildKeepApartFix } from './keep-apart.ts'
 import { survivesNodeFailure, describeNodeSharing } from './worst-placement.ts'
+import { addEtcdWayOut } from '../release/etcd-way-out.ts'
 
 // These rules warn if several control-plane pods or etcd members may run on the same node, so that one failed
 // node takes them down together.
@@ -126,13 +127,12 @@ export const etcdAffinityRules: readonly Rule[] = [
     check(context) {
       const etcd = findEtcdAtRiskOfNodeFailure(context)
       if (!etcd || !hasLostDefaultAntiAffinity(context, etcd)) return []
-      return [
-        {
-          paths: [etcdAffinityPath, valuePaths.etcdReplicas],
-          message: `${describeNodeSharing(context, etcd)} ${t`Your affinity replaces the default anti-affinity.`}`,
-          fix: buildKeepApartFix(context, etcd),
-        },
-      ]
+      const finding = {
+        paths: [etcdAffinityPath, valuePaths.etcdReplicas],
+        message: `${describeNodeSharing(context, etcd)} ${t`Your affinity replaces the default anti-affinity.`}`,
+        fix: buildKeepApartFix(context, etcd),
+      }
+      return [addEtcdWayOut(context, finding, { isPlacement: true })]
     },
     examples: {
       bad: [etcdAffinityExample({ podAffinity })],
@@ -154,7 +154,8 @@ export const etcdAffinityRules: readonly Rule[] = [
       const etcd = findEtcdAtRiskOfNodeFailure(context)
       if (!etcd || hasLostDefaultAntiAffinity(context, etcd)) return []
       const message = describeNodeSharing(context, etcd)
-      return [{ paths: [etcdAffinityPath], message, fix: buildKeepApartFix(context, etcd) }]
+      const finding = { paths: [etcdAffinityPath], message, fix: buildKeepApartFix(context, etcd) }
+      return [addEtcdWayOut(context, finding, { isPlacement: true })]
     },
     examples: {
       bad: [

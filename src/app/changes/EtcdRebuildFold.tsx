@@ -1,0 +1,80 @@
+import { useMemo, useState } from 'react'
+import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
+import type { Config } from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import { type EtcdRebuild, planEtcdRebuild } from '../../operate/plan/etcd-rebuild.ts'
+import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Prose } from '../../ui/Prose.tsx'
+import { buildPagePlanInput } from './plan-input.ts'
+import { PlanSteps } from './PlanSteps.tsx'
+import { downloadRebuildValues } from './upgrade-files.ts'
+import styles from './UpgradePane.module.css'
+
+interface EtcdRebuildFoldProps {
+  readonly analysis: ChangeAnalysis
+  readonly config: Config
+  readonly fileChange: FileChangePlan | null
+}
+
+/** The usual download leaves out refused changes, so the rebuild has a values file of its own. */
+const valuesFileName = 'values-rebuild.yaml'
+
+/** The steps that rebuild deployed etcd, or what is in their way. Nothing is shown for any other change. */
+export function EtcdRebuildFold(props: EtcdRebuildFoldProps): React.JSX.Element | null {
+  const [isOpen, setIsOpen] = useState(false)
+  if (props.analysis.listEtcdRebuildObstacles() === null) return null
+  return (
+    <details className={styles['folded']} onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
+      <summary>{t`Rebuild etcd`}</summary>
+      {isOpen && <RebuildSteps {...props} />}
+    </details>
+  )
+}
+
+function RebuildSteps({ analysis, config, fileChange }: EtcdRebuildFoldProps): React.JSX.Element | null {
+  const rebuild = useMemo(() => planRebuild({ analysis, config, fileChange }), [analysis, config, fileChange])
+  if (!rebuild) return null
+  if (!rebuild.isPossible) {
+    return (
+      <>
+        <p>{t`A rebuild is not possible here.`}</p>
+        <ul>
+          {[...new Set(rebuild.obstacles)].map((obstacle) => (
+            <li key={obstacle}>
+              <Prose text={obstacle} />
+            </li>
+          ))}
+        </ul>
+      </>
+    )
+  }
+  const downloadButton = (
+    <Button
+      size="small"
+      icon="download"
+      onClick={() => void downloadRebuildValues(valuesFileName, analysis.newRelease)}
+    >
+      {t`Download ${valuesFileName}`}
+    </Button>
+  )
+  return (
+    <PlanSteps
+      steps={rebuild.steps}
+      isFileFirst={false}
+      hasOptionalDownload={false}
+      endingsByStepId={{ 'save-files': <p>{downloadButton}</p> }}
+    />
+  )
+}
+
+function planRebuild({ analysis, config, fileChange }: EtcdRebuildFoldProps): EtcdRebuild | null {
+  const input = buildPagePlanInput(analysis, config)
+  // Only the opened files show whether Helm gets several of them.
+  const installer = fileChange?.clusterPlans[0]?.planInput.installer ?? input.installer
+  const text = t`The rebuild deploys this file, which has all values, including any passwords. Save it in the directory in which you run the commands.`
+  return planEtcdRebuild(
+    { ...input, installer, buildSaveFilesBlocks: () => [{ kind: 'text', text }] },
+    { hasMissingValues: analysis.hasMissingValues, valuesFileName },
+  )
+}

@@ -1,0 +1,40 @@
+import { t } from '../../../../i18n/index.ts'
+import { getAtPath, isPathPrefix, isSameJson } from '../../../text/values/tree.ts'
+import type { RawFinding, RuleContext } from '../../engine/rule.ts'
+
+// No upgrade can change the members, the storage class or the placement of a running deployed etcd. So its
+// warnings name the rebuild instead of a fix, which would only give an error.
+
+const deployedEtcdPath = ['controlPlane', 'backingStore', 'etcd', 'deploy']
+
+/**
+ * Adds one sentence if the running etcd has the fault too, or may have it.
+ * @param isPlacement a plain upgrade is enough if the volumes happen to be in the right places
+ */
+export function addEtcdWayOut(
+  context: RuleContext,
+  finding: RawFinding,
+  { isPlacement = false } = {},
+): RawFinding {
+  const { runningCluster, release, values, topology, isInWebPage } = context
+  const [path = []] = finding.paths
+  if (topology.store !== 'deployed-etcd' || !isPathPrefix(deployedEtcdPath, path)) return finding
+  const isFaultRunning = runningCluster
+    ? runningCluster.topology.store === 'deployed-etcd' &&
+      isSameJson(getAtPath(runningCluster.values, path) ?? null, getAtPath(values, path) ?? null)
+    : release.isUpgrade
+  if (!isFaultRunning) return finding
+  const wayOut =
+    runningCluster && isInWebPage ? describeWayToApply(isPlacement) : describeWayToPlan(isPlacement)
+  return { ...finding, message: `${finding.message} ${wayOut}`, namesWayOut: true }
+}
+
+const describeWayToApply = (isPlacement: boolean): string =>
+  isPlacement
+    ? t`Moving members that share a node may take a rebuild of etcd: make the change, and see Apply.`
+    : t`Changing this takes a rebuild of etcd or a second cluster: enter the new value, and see Apply.`
+
+const describeWayToPlan = (isPlacement: boolean): string =>
+  isPlacement
+    ? t`On a running virtual cluster, the fix may keep a pod from its volume: "plan --rebuild-etcd" says whether etcd can be rebuilt instead.`
+    : t`On a running virtual cluster, fixing this can cause damage: "plan --rebuild-etcd" says whether etcd can be rebuilt instead.`
