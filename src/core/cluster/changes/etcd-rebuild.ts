@@ -1,9 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import { readConfigHash } from '../../chart/render-values.ts'
 import type { InstallerDetails } from '../../config.ts'
-import { isSameJson, read } from '../../text/values/tree.ts'
+import { formatPath, isSameJson, read } from '../../text/values/tree.ts'
 import { findDataLocation } from '../topology/data-location.ts'
 import type { Workload } from '../topology/workloads.ts'
+import { findCauseOfEffect, listUserChangedPaths } from './changed-settings.ts'
 import { type ChangeEffect, explainEffect, restartEffectIds } from './effect.ts'
 import type { EffectId } from './effect-kinds.ts'
 import type { ChangeAnalysis } from './effects.ts'
@@ -23,6 +24,9 @@ const curedEffectIds: ReadonlySet<EffectId> = new Set([
   'etcd-dead-voters',
   'claim-class-fixed',
 ])
+
+/** A new StatefulSet with new volumes needs no manual steps for these. A bigger cluster often comes with them. */
+const needlessStepEffectIds: ReadonlySet<EffectId> = new Set(['claims-grow-by-hand', 'pod-management-fixed'])
 
 /**
  * Lists what is in the way of a rebuild. Returns null unless the change gives deployed etcd another number of
@@ -63,13 +67,19 @@ export function listEtcdRebuildObstacles(
   const isMovingOnlyEtcd = movedParts.every((part) => part === 'etcd')
   const otherEffects = effects.filter((effect) => {
     if (effect.name === 'placement-changed') return !isMovingOnlyEtcd
+    if (effect.affectedComponent === 'etcd' && needlessStepEffectIds.has(effect.name)) return false
     // `half-applied` only follows from another effect.
     return effect.name !== 'half-applied' && !restartEffectIds.has(effect.name) && !isCuredByRebuild(effect)
   })
-  return [
-    ...obstacles,
-    ...otherEffects.map((effect) => t`Another change does more than restart pods: ${explainEffect(effect)}`),
-  ]
+  for (const effect of otherEffects) {
+    const changedPaths = listUserChangedPaths(runningRelease, newRelease)
+    const path = findCauseOfEffect(effect, runningRelease, newRelease, changedPaths)
+    const sentence = path
+      ? t`The change of ${formatPath(path)} does more than restart pods.`
+      : t`Another change does more than restart pods.`
+    obstacles.push(`${sentence} ${explainEffect(effect)}`)
+  }
+  return obstacles
 }
 
 const isCuredByRebuild = ({ name, affectedComponent }: ChangeEffect): boolean =>

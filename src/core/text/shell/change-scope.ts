@@ -38,7 +38,7 @@ const harmlessVerbsByScope: Readonly<Record<Exclude<CommandChangeScope, 'cluster
     eksctl: ['get'],
     flux: ['get'],
     argocd: ['app get', 'app wait', 'cluster list', 'proj get'],
-    etcdctl: ['endpoint', 'member list'],
+    etcdctl: ['endpoint', 'get', 'member list'],
     docker: ['info', 'logs', 'manifest inspect', 'ps'],
     mysqladmin: ['ping'],
     systemctl: ['is-active', 'status'],

@@ -26,24 +26,16 @@ const gateNames = '{.spec.template.spec.schedulingGates[*].name}'
  */
 const runLabel = 'vcluster-wizard/rebuild'
 
-/** The annotations in which a run leaves its shell variables to the next. */
-const annotationsByVariable = {
-  old_revision: 'vcluster-wizard/old-revision',
-  old_replicas: 'vcluster-wizard/old-replicas',
-  old_volumes: 'vcluster-wizard/old-volumes',
-  was_suspended: 'vcluster-wizard/was-suspended',
-  expected: 'vcluster-wizard/fingerprint',
-  BACKUP: 'vcluster-wizard/snapshot',
-}
-const annotations = Object.entries(annotationsByVariable)
+/** A run leaves these shell variables to the next, in one annotation and separated by commas. */
+const savedVariables = ['old_revision', 'old_replicas', 'was_suspended', 'old_volumes', 'expected', 'BACKUP']
+const stateAnnotation = 'vcluster-wizard/rebuild-state'
 
 const toPointer = (field: string, key: string): string => `/metadata/${field}/${key.replace('/', '~1')}`
 const runPath = toPointer('labels', runLabel)
 const markPath = toPointer('annotations', restoringAnnotation)
+const statePath = toPointer('annotations', stateAnnotation)
 const toOperation = (op: 'add' | 'test', path: string, value: Json): JsonObject => ({ op, path, value })
-const saveVariables = annotations.map(([name, key]) =>
-  toOperation('add', toPointer('annotations', key), `$${name}`),
-)
+const saveVariables = toOperation('add', statePath, savedVariables.map((name) => `$${name}`).join())
 const claimLock = [toOperation('add', runPath, '$run'), toOperation('add', markPath, 'true')]
 const testLock = (run: string) => [toOperation('test', runPath, run), toOperation('test', gatesPath, gates)]
 
@@ -91,12 +83,14 @@ export const buildFindLastRunCommands = (context: RunbookContext): readonly Prin
   ),
   buildShellAssertion(
     shellCode`test -z "$last_run" || ${testLockOf('$last_run')}`,
-    `the gate is gone, so the control plane may have run on other data. Restore the file in its annotation ${annotationsByVariable.BACKUP} as the runbook describes, then remove its label ${runLabel}.`,
+    `the gate is gone, so the control plane may have run on other data. Restore the file at the end of its annotation ${stateAnnotation} as the runbook describes, then remove its label ${runLabel}.`,
   ),
 ]
 
-export const buildLoadVariablesCommands = (context: RunbookContext): readonly PrintedCommand[] =>
-  annotations.map(([name, key]) => readFields(context, name, `{.metadata.annotations.${key}}`))
+export const buildLoadVariablesCommands = (context: RunbookContext): readonly PrintedCommand[] => [
+  readFields(context, 'state', `{.metadata.annotations.${stateAnnotation}}`),
+  ...savedVariables.map((name) => shellCode`${name}=${{ shellText: '${state%%,*}; state=${state#*,}' }}`),
+]
 
 /** Before Kubernetes 1.27, the API server accepts the patch, but drops the gate. */
 export const buildTryGateCommands = (context: RunbookContext): readonly PrintedCommand[] => [
@@ -119,24 +113,19 @@ export const buildLockCommand = (context: RunbookContext): PrintedCommand =>
     toOperation('test', '/metadata/generation', '#$generation'),
     toOperation('add', gatesPath, gates),
     ...claimLock,
-    ...saveVariables,
+    saveVariables,
   ])
 
 export const buildTakeOverCommand = (context: RunbookContext): PrintedCommand =>
   buildPatch(context, [...testLock('$last_run'), ...claimLock])
 
 export const buildRecordSnapshotCommand = (context: RunbookContext): PrintedCommand =>
-  buildPatch(context, [...testLock('$run'), ...saveVariables.slice(-2)])
+  buildPatch(context, [...testLock('$run'), saveVariables])
 
 /** One patch does it all, so that no error leaves the control plane stopped without a lock. */
-export function buildUnlockCommand(
-  context: RunbookContext,
-  replicas: number | '#$old_replicas',
-): PrintedCommand {
-  const paths = [gatesPath, runPath, markPath, ...annotations.map(([, key]) => toPointer('annotations', key))]
-  return buildPatch(context, [
+export const buildUnlockCommand = (context: RunbookContext, replicas: number | '#$old_replicas') =>
+  buildPatch(context, [
     ...testLock('$run'),
     toOperation('add', '/spec/replicas', replicas),
-    ...paths.map((path) => ({ op: 'remove', path })),
+    ...[gatesPath, runPath, markPath, statePath].map((path) => ({ op: 'remove', path })),
   ])
-}

@@ -2,10 +2,9 @@ import {
   buildHelmUpgradeWithOptions,
   buildValuesFileOptions,
 } from '../../../../core/exchange/installers/shared/commands.ts'
-import { getWorkFilePath, runWithWorkFolder } from '../../../../core/text/shell/backup-files.ts'
+import { runWithWorkFolder } from '../../../../core/text/shell/backup-files.ts'
 import {
   type PrintedCommand,
-  redirectToFile,
   type ShellOption,
   wordWithShellVariables,
 } from '../../../../core/text/shell/command.ts'
@@ -15,7 +14,6 @@ import {
   buildLoopOverWords,
   buildRetryLoop,
   buildShellAssertion,
-  chainCommands,
   defineShellFunction,
   indentCommands,
   shellCode,
@@ -24,27 +22,25 @@ import { listNamedWorkloads } from '../../runbook-context.ts'
 import { buildReleaseHelmCommand, kubectl } from '../../write.ts'
 import { findBackupCronJob } from '../backup-job.ts'
 import { buildDryRunCheck, dryRunOption } from '../dry-run/dry-run.ts'
-import { etcdctl, getDeployedEtcdAccess, selectEtcdMember } from '../etcd-access.ts'
+import { getDeployedEtcdAccess, selectEtcdMember } from '../etcd-access.ts'
 import { buildDeployedRestore, buildEtcdBackupScript, listMemberClaims } from '../etcd.ts'
-import { buildStopWorkloadCommands, buildWaitForRolloutCommand } from '../procedure.ts'
-import {
-  buildPatchVolumeCommand,
-  buildReadVolumeCommand,
-  buildReserveVolumeCommands,
-  buildRetainVolumesCommands,
-  getClusterWideName,
-} from '../workload-volumes.ts'
+import { buildWaitForRolloutCommand } from '../procedure.ts'
+import { buildReserveVolumeCommands, buildRetainVolumesCommands } from '../workload-volumes.ts'
 import * as checks from './checks.ts'
+import {
+  buildCheckNoBackupCommands,
+  buildSuspendCommands,
+  checkLock,
+  defineSharedFunctions,
+  readPhase,
+  volume,
+  waitForOldVolumes,
+} from './functions.ts'
 import * as lock from './lock.ts'
 
 // The scripts that rebuild deployed etcd from a final snapshot, and that give up an unfinished rebuild. Both
 // can run again after an error or Ctrl-C. Until the unlock, the old volumes have all data.
 
-/** Marks every volume whose claim a rebuild deletes. No printed command erases these. */
-export const oldEtcdLabel = 'vcluster-wizard/old-etcd'
-
-const volume = wordWithShellVariables('$volume')
-const checkLock = shellCode`check_lock`
 const keepHistory: ShellOption = ['--history-max', '0']
 const expectNextRevision = shellCode`wanted_revision=$((revision + 1))`
 
@@ -212,14 +208,6 @@ export function buildWayBackScript(from: checks.EtcdContext): PrintedCommand {
 const buildReadOldManifests = (context: checks.EtcdContext): PrintedCommand =>
   buildReleaseHelmCommand(context, 'get manifest', ['--revision', wordWithShellVariables('$old_revision')])
 
-const readPhase = (context: checks.EtcdContext): PrintedCommand =>
-  assignShellVariable('phase', buildReadVolumeCommand(context, volume, '.status.phase'))
-
-function waitForOldVolumes(context: checks.EtcdContext, comparison: '=' | '!='): PrintedCommand {
-  const condition = shellCode`${readPhase(context)} && test "$phase" ${{ shellText: comparison }} Bound`
-  return buildLoopOverVariable('volume', 'old_volumes', buildRetryLoop(condition))
-}
-
 function compareMembers(
   { deployedEtcd }: checks.EtcdContext,
   comparison: string,
@@ -238,25 +226,6 @@ function compareMembers(
   )
 }
 
-/** The backup job would store the empty etcd, and delete a good backup for it. */
-function buildSuspendCommands(context: checks.EtcdContext, value: string): readonly PrintedCommand[] {
-  const job = findBackupCronJob(context)
-  const patch = { shellText: `'{"spec":{"suspend":'${value}'}}'` }
-  return job ? [kubectl(context, 'patch', `cronjob/${job.name}`, ['--patch', patch])] : []
-}
-
-function buildCheckNoBackupCommands(context: checks.EtcdContext): readonly PrintedCommand[] {
-  const job = findBackupCronJob(context)
-  if (!job) return []
-  return [
-    lock.readFields(context, 'active', '{.status.active}', `cronjob/${job.name}`),
-    buildShellAssertion(
-      shellCode`test -z "$active"`,
-      'a backup job is running. Run the block again when it has ended.',
-    ),
-  ]
-}
-
 /** The job is resumed first, because no run can follow the unlock. */
 const buildStartCommands = (context: checks.EtcdContext, replicas: number | '#$old_replicas') => [
   shellCode`stop_control_plane; read_release`,
@@ -268,104 +237,3 @@ const buildStartCommands = (context: checks.EtcdContext, replicas: number | '#$o
   lock.buildUnlockCommand(context, replicas),
   buildWaitForRolloutCommand(context, context.controlPlane),
 ]
-
-/** Prints each key that does not expire, with the revision of its last change. */
-const listKeysProgram = String.raw`$1 == "\"Key\"" { key = $0 } $1 == "\"ModRevision\"" { revision = $3 } $1 == "\"Lease\"" && $3 == 0 { print key, revision }`
-
-function defineSharedFunctions(context: checks.EtcdContext): readonly PrintedCommand[] {
-  const { deployedEtcd: etcd } = context
-  const access = {
-    ...getDeployedEtcdAccess(context, etcd),
-    memberPodRef: wordWithShellVariables('pod/$member'),
-    mayLackEtcdctl: false,
-  }
-  const options: ShellOption[] = [
-    ['--prefix'],
-    ['--keys-only'],
-    ['--write-out', 'fields'],
-    ['--command-timeout', '2m'],
-  ]
-  const listClaims = kubectl(context, 'get', 'pvc', [
-    '--output',
-    String.raw`jsonpath={range .items[*]}{.metadata.name}={.spec.volumeName}{"\n"}{end}`,
-  ])
-  const retainPatch = {
-    metadata: { labels: { [oldEtcdLabel]: getClusterWideName(context) } },
-    spec: { persistentVolumeReclaimPolicy: 'Retain' },
-  }
-  const deleteOptions: ShellOption[] = [['--ignore-not-found'], ['--timeout', '5m']]
-  return [
-    assignShellVariable('run', wordWithShellVariables('$(date +%s)-${work##*.}')),
-    defineShellFunction('check_lock', ...lock.buildCheckLockCommands(context)),
-    defineShellFunction('load_variables', ...lock.buildLoadVariablesCommands(context)),
-    defineShellFunction(
-      'read_release',
-      assignShellVariable(
-        'found',
-        buildReleaseHelmCommand(context, 'history', ['--max', '1'], ['--output', 'json']),
-      ),
-      shellCode`revision=$(printf '%s\n' "$found" | sed 's/^[^0-9]*\([0-9]*\).*/\1/')`,
-    ),
-    // The calls are chained, because `set -e` has no effect in a condition. The count ends a complete list.
-    defineShellFunction(
-      'read_member',
-      chainCommands(
-        shellCode`${etcdctl(access, 'get', '/', ...options)} ${redirectToFile(getWorkFilePath('keys'))}`,
-        shellCode`grep -q '^"Count"' "$work/keys"`,
-        shellCode`cluster=$(grep '^"ClusterID"' "$work/keys")`,
-        shellCode`awk ${listKeysProgram} "$work/keys" > "$work/list"`,
-        shellCode`grep -q /namespaces/kube-system "$work/list"`,
-        shellCode`fingerprint=$(cksum < "$work/list")`,
-      ),
-    ),
-    defineShellFunction(
-      'stop_control_plane',
-      checkLock,
-      ...buildStopWorkloadCommands(context, context.controlPlane),
-      ...buildSuspendCommands(context, 'true'),
-      ...buildCheckNoBackupCommands(context),
-    ),
-    // By name, which also finds the claims of former members.
-    defineShellFunction(
-      'retain_claims',
-      assignShellVariable('claims', listClaims),
-      shellCode`claims=$(printf '%s\n' "$claims" | sed -n ${`/^data-${etcd.name}-[0-9][0-9]*=/p`})`,
-      buildLoopOverVariable(
-        'claim',
-        'claims',
-        assignShellVariable('volume', wordWithShellVariables('${claim#*=}')),
-        shellCode`test -n "$volume" || continue`,
-        buildPatchVolumeCommand(context, volume, retainPatch),
-        assignShellVariable(
-          'policy',
-          buildReadVolumeCommand(context, volume, '.spec.persistentVolumeReclaimPolicy'),
-        ),
-        buildShellAssertion(
-          shellCode`test "$policy" = Retain`,
-          'a volume of etcd does not keep the policy Retain.',
-        ),
-      ),
-    ),
-    // The retention policy may delete the claims with their StatefulSet.
-    defineShellFunction(
-      'remove_etcd',
-      shellCode`retain_claims; check_lock`,
-      kubectl(
-        context,
-        'delete',
-        etcd.kindAndName,
-        `pod/${etcd.name}-restore`,
-        ['--cascade', 'foreground'],
-        ...deleteOptions,
-      ),
-      shellCode`retain_claims`,
-      buildLoopOverVariable(
-        'claim',
-        'claims',
-        checkLock,
-        kubectl(context, 'delete', wordWithShellVariables('pvc/${claim%=*}'), ...deleteOptions),
-      ),
-      waitForOldVolumes(context, '!='),
-    ),
-  ]
-}

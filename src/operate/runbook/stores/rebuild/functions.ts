@@ -1,0 +1,158 @@
+import { getWorkFilePath } from '../../../../core/text/shell/backup-files.ts'
+import {
+  type PrintedCommand,
+  redirectToFile,
+  type ShellOption,
+  wordWithShellVariables,
+} from '../../../../core/text/shell/command.ts'
+import {
+  assignShellVariable,
+  buildLoopOverVariable,
+  buildRetryLoop,
+  buildShellAssertion,
+  chainCommands,
+  defineShellFunction,
+  shellCode,
+} from '../../../../core/text/shell/compose.ts'
+import { buildReleaseHelmCommand, kubectl } from '../../write.ts'
+import { findBackupCronJob } from '../backup-job.ts'
+import { etcdctl, getDeployedEtcdAccess } from '../etcd-access.ts'
+import { buildStopWorkloadCommands } from '../procedure.ts'
+import { buildPatchVolumeCommand, buildReadVolumeCommand, getClusterWideName } from '../workload-volumes.ts'
+import type { EtcdContext } from './checks.ts'
+import * as lock from './lock.ts'
+
+// The shell functions with which both the rebuild of etcd and its way back begin.
+
+/** Marks every volume whose claim a rebuild deletes. No printed command erases these. */
+export const oldEtcdLabel = 'vcluster-wizard/old-etcd'
+
+export const volume = wordWithShellVariables('$volume')
+export const checkLock = shellCode`check_lock`
+/** Prints each key that does not expire, with the revision of its last change. */
+const listKeysProgram = String.raw`$1 == "\"Key\"" { key = $0 } $1 == "\"ModRevision\"" { revision = $3 } $1 == "\"Lease\"" && $3 == 0 { print key, revision }`
+
+export function defineSharedFunctions(context: EtcdContext): readonly PrintedCommand[] {
+  const { deployedEtcd: etcd } = context
+  const access = {
+    ...getDeployedEtcdAccess(context, etcd),
+    memberPodRef: wordWithShellVariables('pod/$member'),
+    mayLackEtcdctl: false,
+  }
+  const options: ShellOption[] = [
+    ['--prefix'],
+    ['--keys-only'],
+    ['--write-out', 'fields'],
+    ['--command-timeout', '2m'],
+  ]
+  const listClaims = kubectl(context, 'get', 'pvc', [
+    '--output',
+    String.raw`jsonpath={range .items[*]}{.metadata.name}={.spec.volumeName}{"\n"}{end}`,
+  ])
+  const retainPatch = {
+    metadata: { labels: { [oldEtcdLabel]: getClusterWideName(context) } },
+    spec: { persistentVolumeReclaimPolicy: 'Retain' },
+  }
+  const deleteOptions: ShellOption[] = [['--ignore-not-found'], ['--timeout', '5m']]
+  return [
+    assignShellVariable('run', wordWithShellVariables('$(date +%s)-${work##*.}')),
+    defineShellFunction('check_lock', ...lock.buildCheckLockCommands(context)),
+    defineShellFunction('load_variables', ...lock.buildLoadVariablesCommands(context)),
+    defineShellFunction(
+      'read_release',
+      assignShellVariable(
+        'found',
+        buildReleaseHelmCommand(context, 'history', ['--max', '1'], ['--output', 'json']),
+      ),
+      shellCode`revision=$(printf '%s\n' "$found" | sed 's/^[^0-9]*\([0-9]*\).*/\1/')`,
+    ),
+    // The calls are chained, because `set -e` has no effect in a condition. The count ends a complete list.
+    defineShellFunction(
+      'read_member',
+      chainCommands(
+        shellCode`${etcdctl(access, 'get', '/', ...options)} ${redirectToFile(getWorkFilePath('keys'))}`,
+        shellCode`grep -q '^"Count"' "$work/keys"`,
+        shellCode`cluster=$(grep '^"ClusterID"' "$work/keys")`,
+        shellCode`awk ${listKeysProgram} "$work/keys" > "$work/list"`,
+        shellCode`grep -q /namespaces/kube-system "$work/list"`,
+        shellCode`fingerprint=$(cksum < "$work/list")`,
+      ),
+    ),
+    defineShellFunction(
+      'stop_control_plane',
+      checkLock,
+      ...buildStopWorkloadCommands(context, context.controlPlane),
+      ...buildSuspendCommands(context, 'true'),
+      ...buildCheckNoBackupCommands(context),
+    ),
+    // By name, which also finds the claims of former members.
+    defineShellFunction(
+      'retain_claims',
+      assignShellVariable('claims', listClaims),
+      shellCode`claims=$(printf '%s\n' "$claims" | sed -n ${`/^data-${etcd.name}-[0-9][0-9]*=/p`})`,
+      buildLoopOverVariable(
+        'claim',
+        'claims',
+        assignShellVariable('volume', wordWithShellVariables('${claim#*=}')),
+        shellCode`test -n "$volume" || continue`,
+        buildPatchVolumeCommand(context, volume, retainPatch),
+        assignShellVariable(
+          'policy',
+          buildReadVolumeCommand(context, volume, '.spec.persistentVolumeReclaimPolicy'),
+        ),
+        buildShellAssertion(
+          shellCode`test "$policy" = Retain`,
+          'a volume of etcd does not keep the policy Retain.',
+        ),
+      ),
+    ),
+    // The retention policy may delete the claims with their StatefulSet.
+    defineShellFunction(
+      'remove_etcd',
+      shellCode`retain_claims; check_lock`,
+      kubectl(
+        context,
+        'delete',
+        etcd.kindAndName,
+        `pod/${etcd.name}-restore`,
+        ['--cascade', 'foreground'],
+        ...deleteOptions,
+      ),
+      shellCode`retain_claims`,
+      buildLoopOverVariable(
+        'claim',
+        'claims',
+        checkLock,
+        kubectl(context, 'delete', wordWithShellVariables('pvc/${claim%=*}'), ...deleteOptions),
+      ),
+      waitForOldVolumes(context, '!='),
+    ),
+  ]
+}
+
+export const readPhase = (context: EtcdContext): PrintedCommand =>
+  assignShellVariable('phase', buildReadVolumeCommand(context, volume, '.status.phase'))
+
+export function waitForOldVolumes(context: EtcdContext, comparison: '=' | '!='): PrintedCommand {
+  const condition = shellCode`${readPhase(context)} && test "$phase" ${{ shellText: comparison }} Bound`
+  return buildLoopOverVariable('volume', 'old_volumes', buildRetryLoop(condition))
+}
+
+/** The backup job would store the empty etcd, and delete a good backup for it. */
+export function buildSuspendCommands(context: EtcdContext, value: string): readonly PrintedCommand[] {
+  const job = findBackupCronJob(context)
+  const patch = { shellText: `'{"spec":{"suspend":'${value}'}}'` }
+  return job ? [kubectl(context, 'patch', `cronjob/${job.name}`, ['--patch', patch])] : []
+}
+
+export function buildCheckNoBackupCommands(context: EtcdContext): readonly PrintedCommand[] {
+  const job = findBackupCronJob(context)
+  if (!job) return []
+  return [
+    lock.readFields(context, 'active', '{.status.active}', `cronjob/${job.name}`),
+    buildShellAssertion(
+      shellCode`test -z "$active"`,
+      'a backup job is running. Run the block again when it has ended.',
+    ),
+  ]
+}

@@ -1,0 +1,157 @@
+import { scratchMachine, type Texts } from '../../../../core/text/shell/scratch-machine.setup.ts'
+import { data, storePrograms } from '../stand-ins.fixture.ts'
+
+// A host cluster with the release `shop`, played by shell code. Its state is in the folder `host`, and it
+// writes each kind of damage to `host/faults`. `$THEN` runs once, before the first call that matches `$WHEN`,
+// as if from another terminal.
+
+const functions = `
+  get() { value=; [ ! -e "host/$1" ] || read -r value < "host/$1" || :; printf '%s' "$value"; }
+  put() { printf '%s' "$2" > "host/$1"; }
+  fault() { echo "$1" >> host/faults; }
+  between() { text=\${1#*"$2"}; printf '%s' "\${text%%"$3"*}"; }
+  volume_of() { get "claim.data-shop-etcd-$1"; }
+  start_if_free() {
+    [ "$(get replicas)" != 0 ] && [ -z "$(get gate)" ] || return 0
+    [ -n "$(get members)" ] || fault 'started without etcd'
+    for index in $(real seq 0 $(($(get members) - 1))); do
+      [ "$(get "data.$(volume_of $index)")" = old ] || fault 'started on other data'
+    done
+  }
+  deploy() {
+    put revision $(($(get revision) + 1)); put generation $(($(get generation) + 1))
+    put values "$1"; put members "$2"; put replicas 1
+    for index in $(real seq 0 $(($2 - 1))); do
+      [ -z "$(volume_of $index)" ] || continue
+      volume=new-$(get revision)-$index
+      [ "$(get phase.old-$index)" != Available ] || volume=old-$index
+      [ -e "host/policy.$volume" ] || { put "policy.$volume" Delete; put "data.$volume" empty; }
+      put "claim.data-shop-etcd-$index" "$volume"; put "phase.$volume" Bound
+      [ "$(get "data.$volume")$(get suspend)" != emptyfalse ] || fault 'the job may save the empty etcd'
+    done
+    start_if_free
+  }
+  delete_claim() {
+    volume=$(get "claim.$1"); [ -n "$volume" ] || return 0
+    [ "$(get "policy.$volume")" = Retain ] || fault 'erased a volume'
+    put "claim.$1" ''; put "phase.$volume" Released
+  }
+  case "$*" in config* | 'get sts,'* | *context=CONTEXT*) ;; *) fault 'used the current context' ;; esac
+  case "$*" in $WHEN) [ -e host/happened ] || { put happened yes; eval "$THEN"; } ;; esac`
+
+const patchControlPlane = `
+  patch=$(option --patch "$@") label='"path":"/metadata/labels/vcluster-wizard~1rebuild"'
+  case $patch in *generation*) [ "$(between "$patch" 'generation","value":' '}')" = "$(get generation)" ] || exit 1 ;; esac
+  case $patch in *'"test",'"$label"*) [ "$(between "$patch" "$label"',"value":"' '"')" = "$(get run)" ] || exit 1 ;; esac
+  case $patch in *'"test","path":"/spec/template'*) [ -n "$(get gate)" ] || exit 1 ;; esac
+  case $patch in *'"add","path":"/spec/template'*) put gate vcluster-wizard/restoring ;; esac
+  case $patch in *'"add",'"$label"*) put run "$(between "$patch" '"add",'"$label"',"value":"' '"')" ;; esac
+  case $patch in *'state","value":"'*) put state "$(between "$patch" 'state","value":"' '"')" ;; esac
+  case $patch in *'/spec/replicas"'*) put replicas "$(between "$patch" 'replicas","value":' '}')" ;; esac
+  case $patch in *'"remove"'*) put gate ''; put run ''; put state '' ;; esac
+  put generation $(($(get generation) + 1)); start_if_free`
+
+const printKeys = `
+  index=\${2##*-}; volume=$(volume_of "$index")
+  [ -n "$volume" ] && [ -n "$(get members)" ] && [ "$index" != "$(get down)" ] || exit 1
+  echo '"ClusterID" :' "1$(get "cluster.$index")"
+  [ "$(get "data.$volume")" = empty ] ||
+    printf '%s\\n' '"Key" : "/registry/namespaces/kube-system"' "\\"ModRevision\\" : $(get "data.$volume")" '"Lease" : 0'
+  printf '%s\\n' '"Key" : "/registry/events/a"' "\\"ModRevision\\" : $(get revision)" '"Lease" : 7'
+  [ -n "$(get cut)" ] || echo '"Count" : 2'`
+
+const kubectl = `( ${functions}
+  case "$*" in
+    config*) echo CONTEXT ;;
+    'get sts,'*) echo deployment/shop ;;
+    'auth can-i'*) [ "$3:$4$(option --subresource "$@")" != "$(get denied)" ] ;;
+    patch*--dry-run*) get gates-work ;;
+    *--dry-run*) [ "$1" != create ] || real cat >/dev/null; [ "$1" != "$(get rejected)" ] || { echo Forbidden; exit 1; } ;;
+    'get storageclass '*) [ "$3" = ssd ] ;;
+    'get storageclasses'*) get classes ;;
+    'get deployment/shop '*labels.*) echo "$(get run),$(get gate)" ;;
+    'get deployment/shop '*rebuild-state*) get state ;;
+    'get deployment/shop '*generation*) get generation ;;
+    'get deployment/shop '*paused=*) echo "{}{$(get marks)} paused=$(get paused)" ;;
+    'get deployment/shop '*ready*) get ready ;;
+    'get deployment/shop '*) get replicas ;;
+    'get statefulset/'*ready*) echo "$(get ready-members)/$(get members)" ;;
+    'get cronjob/'*suspend*) get suspend ;;
+    'get cronjob/'*) get active ;;
+    'get pvc --selector'*) echo tenant ;;
+    'get pvc '*) for file in host/claim.*; do [ ! -s "$file" ] || echo "\${file#*.}=$(get "\${file#*/}")"; done ;;
+    'get pvc/'*) get "claim.\${2#*/}" ;;
+    'get pv '*phase*) get "phase.$3" | real grep . ;;
+    'get pv '*) get "policy.$3" ;;
+    'patch pv '*Retain*) [ -n "$(get ignores-retain)" ] || put "policy.$3" Retain ;;
+    'patch pv '*) put "phase.$3" Available ;;
+    'patch cronjob/'*) put suspend "$(between "$*" '"suspend":' '}')" ;;
+    'patch deployment/'*) ${patchControlPlane} ;;
+    'scale deployment/'*) put replicas "$(option --replicas "$@")" ;;
+    'delete statefulset/'*)
+      put members ''
+      [ -z "$(get deletes-claims)" ] || for index in 0 1; do delete_claim "data-shop-etcd-$index"; done ;;
+    'delete pvc/'*) delete_claim "\${2#*/}" ;;
+    run*) put mounted "$(between "$*" '"claimName":"' '"')" ;;
+    exec*'mv restored'*) put "data.$(get "claim.$(get mounted)")" old ;;
+    exec*'etcdctl get'*) ${printKeys} ;;
+  esac )`
+
+const helm = `( ${functions}
+  case "$*" in
+    history*) echo "[{\\"revision\\":$(get revision),\\"status\\":\\"$(get status)\\",\\"chart\\":\\"$(get chart)\\"}]" ;;
+    get*--revision=1*) [ -z "$(get pruned)" ] && echo "vClusterConfigHash: \\"$(get hash.old)\\"" ;;
+    get*) echo "vClusterConfigHash: \\"$(get "hash.$(get values)")\\"" ;;
+    *--dry-run*) echo "vClusterConfigHash: \\"$(get hash.new)\\"" ;;
+    upgrade*) deploy new 3 ;;
+    rollback*) deploy old 2 ;;
+  esac )`
+
+const count = 'read -r count_ < host/count; echo $((count_ + 1)) > host/count'
+
+const programs: Texts = {
+  etcdctl: storePrograms.etcdctl,
+  etcdutl: storePrograms.etcdutl,
+  kubectl,
+  helm,
+  cksum: 'real cksum',
+  mktemp: `${count}; real mkdir "work.$count_" && echo "./work.$count_"`,
+  date: `${count}; echo "$count_"`,
+}
+
+const healthyHost: Texts = {
+  ...Object.fromEntries(
+    [0, 1].flatMap((index) => [
+      [`claim.data-shop-etcd-${index}`, `old-${index}`],
+      [`policy.old-${index}`, 'Delete'],
+      [`phase.old-${index}`, 'Bound'],
+      [`data.old-${index}`, 'old'],
+    ]),
+  ),
+  'policy.tenant': 'Delete',
+  'gates-work': 'vcluster-wizard/restoring',
+  'ready-members': '2',
+  count: '0\n',
+  faults: '',
+  run: '',
+  gate: '',
+  generation: '1',
+  revision: '1',
+  replicas: '1',
+  ready: '1',
+  members: '2',
+  values: 'old',
+  suspend: 'false',
+  status: 'deployed',
+}
+
+/** etcd has 2 members, and 3 with the new values. */
+export function createHost(state: Texts) {
+  const files = Object.entries({ ...healthyHost, ...state }).map(([name, text]) => [`host/${name}`, text])
+  const machine = scratchMachine(Object.fromEntries(files), programs)
+  return {
+    run: (script: string, variables: Texts = {}, shell?: string) =>
+      machine.run(script, { DATA: data, WHEN: 'never', ...variables }, shell),
+    readState: () => machine.files('host'),
+  }
+}
