@@ -126,6 +126,32 @@ test.each([
   expect([answers[0]?.id, /vcluster resume|scale it back/.test(steps)]).toEqual([cause, isStarted])
 })
 
+const lockedAtZero = describedAtZero(`${restoringAnnotation}: true`).replace(
+  'release=blue',
+  'release=blue\n        vcluster-wizard/rebuild=1799144748-mWWiTa',
+)
+const gates = (gate: string) => table('NAME GATES', `blue-0 ${gate}`)
+
+test.each([
+  [lockedAtZero, true],
+  [lockedAtZero.replace('0 desired', '1 desired'), true],
+  [
+    `apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: blue\n  labels:\n    app: vcluster\n    release: blue\n    vcluster-wizard/rebuild: 1799144748-a\nspec:\n  replicas: 0`,
+    true,
+  ],
+  [
+    `${table('NAME READY STATUS RESTARTS AGE', 'blue-0 0/1 SchedulingGated 0 9s')}\n${gates(restoringAnnotation)}`,
+    true,
+  ],
+  [
+    `${table('NAME READY STATUS RESTARTS AGE', 'blue-0 0/1 SchedulingGated 0 9s')}\n${gates('kueue.x-k8s.io/admission')}`,
+    false,
+  ],
+])('an unfinished rebuild of etcd is told from a restore and from other gates: %j', (text, isRebuild) => {
+  const titles = findingOf(text)?.answers.map(({ title }) => title)
+  expect(titles).toEqual([expect.stringMatching(isRebuild ? /rebuild of etcd/ : /controller that set/)])
+})
+
 const conflicts = (name: (minute: number) => string): string =>
   Array.from({ length: 8 }, (_, minute) =>
     log(

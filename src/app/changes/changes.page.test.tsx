@@ -221,19 +221,41 @@ test('a larger disk is a warning that leads to its steps', async () => {
   expect(await navigator.clipboard.readText()).toMatch(/kubectl get [^]*kubectl delete statefulset/)
 })
 
-test('more etcd members lead to a second cluster, and to no command', { timeout: 60_000 }, async () => {
+test('more etcd members lead to a folded rebuild, or to a second cluster', { timeout: 60_000 }, async () => {
   const values = generateStartingPointValues({ presetId: 'ha', presetOptions: [] }, defaultConfig)
   const { user, step, config } = await openRunning(defaultConfig.chart, values)
   await step(/^High availability/)
-  await user.click(await screen.findByRole('radio', { name: /^Two/ }))
-  await user.click(await screen.findByRole('button', { name: 'Move to a new cluster' }))
+  await user.click(await screen.findByRole('radio', { name: /^Two.*Needs a rebuild of etcd/ }))
+  await user.click(await screen.findByRole('button', { name: 'Rebuild etcd' }))
   const start = await screen.findByRole('button', { name: 'Start a new cluster with these values' })
   expect(screen.getByRole('main').textContent).not.toContain('helm upgrade')
+  await user.click(screen.getByText('Rebuild etcd'))
+  const download = await screen.findByRole('button', { name: 'Download values-rebuild.yaml' })
+  expect(screen.getByRole('main').textContent).toContain('--values=values-rebuild.yaml')
+  expect(await (await savedBy(() => user.click(download))).text()).toContain('replicas: 5')
   await user.click(start)
   expect(config()).toMatchObject({ release: { name: 'my-vcluster-2' }, cluster: { previous: null } })
   expect(getAtPath(config().overrides, etcd)).toBe(5)
   expect(JSON.stringify(config().overrides)).not.toContain('"my-vcluster"')
+  await step(/^Install/)
+  await screen.findByText(/^This second virtual cluster starts empty/)
 })
+
+test('stricter anti-affinity leads to the volume check, and from there to the rebuild', async () => {
+  const statefulSet = { highAvailability: { replicas: 3 } }
+  const values = { controlPlane: { backingStore: { etcd: { deploy: { enabled: true, statefulSet } } } } }
+  const { user, step } = await openRunning(defaultConfig.chart, values)
+  const fix = getWizardState().view.findings.find(({ rule }) => rule === 'etcd-antiaffinity-soft')?.fix
+  dispatchEdit(fix?.patch ?? {})
+  await step(/^Scheduling/)
+  await user.click(await screen.findByRole('button', { name: 'Show the steps' }))
+  const heading = await screen.findByRole('heading', { name: 'Check that nodes match the volumes' })
+  expect(
+    within(heading.closest('li') ?? heading)
+      .getByText('Rebuild etcd')
+      .closest('details')?.open,
+  ).toBe(false)
+}, 60_000)
 
 test(
   'Apply lists each refused change, and then names the rest without values',

@@ -25,10 +25,13 @@ export function findStateProblems(
 ): readonly ObservedProblem[] {
   const objects = listObjectsWithClusters(evidence, knownClusters)
   const problems: ObservedProblem[] = []
-  const stoppedController = objects
-    .filter(isControlPlaneController)
-    .find(({ object }) => object.replicas?.desired === 0)
-  if (stoppedController) problems.push(createControlPlaneProblem('scaled-to-zero', stoppedController))
+  const controllers = objects.filter(isControlPlaneController)
+  const lockedController = controllers.find(({ object }) =>
+    object.labelsText.includes('vcluster-wizard/rebuild'),
+  )
+  const stoppedController = controllers.find(({ object }) => object.replicas?.desired === 0)
+  if (lockedController) problems.push(createControlPlaneProblem('locked-for-rebuild', lockedController))
+  else if (stoppedController) problems.push(createControlPlaneProblem('scaled-to-zero', stoppedController))
   const pausedCluster = objects.find(
     ({ object }) => object.kind === 'vcluster' && pausedStatusPattern.test(object.status ?? ''),
   )

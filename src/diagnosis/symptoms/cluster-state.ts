@@ -1,7 +1,7 @@
-import type { Cause, Symptom } from './symptom.ts'
+import type { Symptom } from './symptom.ts'
 
 // Faults that show in the state of a cluster, and not in a single error message. Code detects these symptoms
-// and then looks them up by their ID, so their own list `patterns` is empty.
+// and then looks them up by their ID, so most of them have no `patterns`.
 
 // If several symptoms are found, the one with the earliest rank is taken as the cause of the others. Each
 // rank is named after a typical fault of that rank.
@@ -22,30 +22,6 @@ const workloadDescriptionPattern = /^(?:Update Strategy|StrategyType):/
 
 const describeWorkloadCommand =
   'kubectl describe statefulsets,deployments --selector=app=vcluster,release=$VC --namespace=$NS'
-
-/** Matches our gate in the column GATES, beside the name of a pod. */
-export const rebuildGateRowPattern = /^[\w.-]+ +vcluster-wizard\/restoring\s*$/
-/** The label with the ID of a run, and the gate in YAML or in a table. */
-export const rebuildPatterns = [
-  /vcluster-wizard\/rebuild\W{1,4}\d/,
-  /name: vcluster-wizard\/restoring/,
-  rebuildGateRowPattern,
-]
-
-export const unfinishedRebuildCause: Cause = {
-  title: 'A rebuild of etcd has not finished',
-  appliesToComponents: ['control-plane'],
-  supportingPatterns: rebuildPatterns,
-  checkCommand: describeWorkloadCommand,
-  outputIfConfirmed: 'It has the label vcluster-wizard/rebuild.',
-  warningText:
-    'Never remove the gate vcluster-wizard/restoring: on an empty etcd, the control plane deletes all workloads.',
-  steps: [
-    {
-      text: 'Run the rebuild again, or its way back. Apply and "plan --rebuild-etcd" print both, from the values before and after.',
-    },
-  ],
-}
 
 export const clusterStateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after a quota, a LimitRange and Pod Security had rejected the pod.
@@ -95,7 +71,6 @@ export const clusterStateSymptoms: readonly Symptom[] = [
       {
         title: 'A restore has not finished',
         supportingPatterns: [restoringAnnotationPattern],
-        excludingPatterns: rebuildPatterns,
         // The commands to restore stay hidden until the pasted text shows the annotation.
         proofPatternForRepairCommands: restoringAnnotationPattern.source,
         checkCommand: describeWorkloadCommand,
@@ -109,7 +84,27 @@ export const clusterStateSymptoms: readonly Symptom[] = [
           { text: 'Otherwise leave it stopped, and run the restore again.', runbook: 'restore' },
         ],
       },
-      unfinishedRebuildCause,
+    ],
+  },
+  {
+    id: 'locked-for-rebuild',
+    rankedAs: earlyRank,
+    // The column GATES beside the name of a pod.
+    patterns: [/^[\w.-]+ +vcluster-wizard\/restoring\s*$/],
+    meaning: 'A scheduling gate locks the control plane.',
+    causes: [
+      {
+        title: 'A rebuild of etcd has not finished',
+        checkCommand: describeWorkloadCommand,
+        outputIfConfirmed: 'It has the label vcluster-wizard/rebuild.',
+        warningText:
+          'Never remove the gate vcluster-wizard/restoring: on an empty etcd, the control plane deletes all workloads.',
+        steps: [
+          {
+            text: 'Run the rebuild again, or its way back. Apply and "plan --rebuild-etcd" print both, from the values before and after.',
+          },
+        ],
+      },
     ],
   },
   {

@@ -1,4 +1,3 @@
-import { rebuildGateRowPattern, rebuildPatterns, unfinishedRebuildCause } from '../cluster-state.ts'
 import { wrapInVclusterConnect } from '../commands.ts'
 import {
   componentsInAndOutsideVcluster,
@@ -413,27 +412,22 @@ export const schedulingSymptoms: readonly Symptom[] = [
     id: 'scheduling-gated',
     rankedAs: 'pod-without-node-or-volume',
     alsoOccursWithoutVcluster: true,
-    patterns: [
-      /\bSchedulingGated\b/,
-      /Scheduling is blocked due to non-empty scheduling gates/,
-      rebuildGateRowPattern,
-    ],
+    patterns: [/\bSchedulingGated\b/, /Scheduling is blocked due to non-empty scheduling gates/],
     meaning: 'A scheduling gate holds the pod back, so the scheduler does not look at it.',
     causes: [
       {
         title: 'The controller that set the gate has not released the pod',
-        excludingPatterns: rebuildPatterns,
         appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand:
           'kubectl get pods --output=custom-columns=NAME:.metadata.name,GATES:.spec.schedulingGates[*].name --namespace=$NS',
-        outputIfConfirmed: 'GATES names the controller, such as Kueue.',
+        outputIfConfirmed:
+          'GATES names the controller, such as Kueue. The gate vcluster-wizard/restoring means an unfinished rebuild of etcd instead: never remove it.',
         steps: [
           {
             text: 'Find out what this controller is waiting for, or ask an administrator to exclude the namespace from it.',
           },
         ],
       },
-      unfinishedRebuildCause,
     ],
   },
   // Source: the code of the kubelet.

@@ -34,7 +34,7 @@ export function buildCheckValuesCommands(
   return [assignShellVariable('found', printManifests), assertFound('', pattern, reason)]
 }
 
-/** `$found` must have Helm's last revision as JSON. */
+/** For this check and the next, `$found` must have Helm's last revision as JSON. */
 export function buildCheckChartCommand({
   catalog: { userChart, chartVersion },
 }: RunbookContext): PrintedCommand {
@@ -43,13 +43,14 @@ export function buildCheckChartCommand({
   return assertFound('', pattern, `this plan is for the chart ${chart}, but Helm has deployed another.`)
 }
 
-/** `$found` must have Helm's last revision as JSON. Sets `$old_replicas`. */
+export const checkDeployedCommand = assertFound(
+  '',
+  '"status":"deployed"',
+  'the last deployment has not succeeded. Finish it, or roll it back.',
+)
+
+/** Sets `$old_replicas`. */
 export const buildCheckStateCommands = (context: EtcdContext): readonly PrintedCommand[] => [
-  assertFound(
-    '',
-    '"status":"deployed"',
-    'the last deployment has not succeeded. Finish it, or roll it back.',
-  ),
   readFields(context, 'found', '{.metadata.labels}{.metadata.annotations} paused={.spec.paused}'),
   assertFound('!', '/restoring":"true"', 'a restore has not finished. Run it again first.'),
   assertFound(

@@ -51,8 +51,8 @@ test.for(['/bin/sh', '/bin/bash', '/bin/zsh'])(
       rebuilt,
     ])
     for (const script of [rebuild, wayBack]) {
-      const { ok, calls } = run(script, {}, shell)
-      expect([ok, listChanges(calls)]).toEqual([false, []])
+      const { ok, err, calls } = run(script, {}, shell)
+      expect([ok, err, listChanges(calls)]).toEqual([false, expect.stringContaining('finished'), []])
     }
   },
 )

@@ -83,9 +83,8 @@ export function buildRebuildScript(
     lock.readFields(from, 'generation', '{.metadata.generation}'),
     ...lock.buildFindLastRunCommands(from),
     shellCode`load_variables; read_release`,
-    shellCode`test -n "$last_run" || old_revision=$revision`,
     checks.buildCheckChartCommand(from),
-    runIf(shellCode`test -z "$last_run"`, ...checks.buildCheckStateCommands(from)),
+    runIf(shellCode`test -z "$last_run"`, checks.checkDeployedCommand, shellCode`old_revision=$revision`),
     ...checks.buildCheckValuesCommands(
       from,
       buildReadOldManifests(from),
@@ -100,6 +99,7 @@ export function buildRebuildScript(
     ...checks.buildCheckClassCommands(to),
     runIf(
       shellCode`test -z "$last_run"`,
+      ...checks.buildCheckStateCommands(from),
       ...lock.buildTryGateCommands(from),
       kubectl(from, 'delete', from.deployedEtcd.kindAndName, ...claimRefs, dryRunOption),
       buildDryRunCheck(to, [restore.dryRun], listNamedWorkloads(from)),
