@@ -1,13 +1,14 @@
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import type { StatefulSet } from 'kubernetes-types/apps/v1.js'
 import type { StorageClass } from 'kubernetes-types/storage/v1.js'
 import { stringify } from 'yaml'
 import { kubeconfigOfLab, type Lab } from '../drills/kubeconfig.ts'
 import type { LabClient } from '../drills/simulator/client.ts'
 import { kubeletVersion, labProvisioner, rehearsalPrefix } from '../drills/simulator/settings.ts'
+import { createHelmShim } from './helm/shim.ts'
 import { outputOf, run } from './programs.ts'
 
 /** A Helm release in a namespace of its own. */
@@ -16,12 +17,19 @@ export interface Release {
   readonly namespace: string
   /** Holds everything of one scenario. */
   readonly folder: string
-  /** With these, kubectl and Helm reach only the lab. */
+  /** With these, kubectl and Helm reach only the lab, and Helm downloads nothing. */
   readonly env: Readonly<Record<string, string>>
   /** The real kubectl, in the namespace. */
   readonly kubectl: (...args: string[]) => Promise<string>
+  /** The chosen Helm, in the namespace. */
+  readonly helm: (...args: string[]) => Promise<string>
   /** The JSON output of the command line for this release. Its values are in `v.yaml`. */
   readonly wizard: <Output>(...args: string[]) => Promise<Output>
+  /**
+   * Writes a values file into `folder`, and renders the chart that Helm gets for it. Returns the arguments of
+   * Helm that name both.
+   */
+  readonly saveValues: (file: string, values: object, chart: string) => Promise<readonly string[]>
   /** Installs or upgrades. */
   readonly apply: (values: object, chart: string) => Promise<void>
   /** Whether all StatefulSets and Deployments have pods, and all of those are ready. */
@@ -32,11 +40,22 @@ interface Rendered {
   readonly docs: readonly { readonly object?: { readonly kind: string } }[]
 }
 
-export async function createRelease(lab: Lab, client: LabClient, cli: string): Promise<Release> {
+export async function createRelease(
+  lab: Lab,
+  client: LabClient,
+  cli: string,
+  helmProgram: string,
+): Promise<Release> {
   const name = 'v'
   const namespace = rehearsalPrefix + randomBytes(3).toString('hex')
   const folder = mkdtempSync(join(tmpdir(), `${namespace}-`))
-  const env = { PATH: process.env['PATH'] ?? '', HOME: folder, KUBECONFIG: join(folder, 'kubeconfig') }
+  const helmShim = createHelmShim(join(folder, 'helm'), helmProgram)
+  const env = {
+    ...helmShim.env,
+    PATH: [helmShim.folder, process.env['PATH']].join(delimiter),
+    HOME: folder,
+    KUBECONFIG: join(folder, 'kubeconfig'),
+  }
   writeFileSync(env.KUBECONFIG, kubeconfigOfLab(lab), { mode: 0o600 })
   const options = { cwd: folder, env }
   const inNamespace = `--namespace=${namespace}`
@@ -54,11 +73,12 @@ export async function createRelease(lab: Lab, client: LabClient, cli: string): P
   }
 
   /** The only template of the chart is our own rendering, so that nothing is downloaded. */
-  async function apply(values: object, chart: string): Promise<void> {
-    writeFileSync(join(folder, 'v.yaml'), stringify(values))
+  async function saveValues(file: string, values: object, chart: string): Promise<readonly string[]> {
+    const path = join(folder, file)
+    writeFileSync(path, stringify(values))
     const { docs } = await wizard<Rendered>(
       'render',
-      '--file=v.yaml',
+      `--file=${file}`,
       `--chart=${chart}`,
       `--kube-version=${kubeletVersion}`,
     )
@@ -67,14 +87,17 @@ export async function createRelease(lab: Lab, client: LabClient, cli: string): P
       object && !object.kind.startsWith('Cluster') ? [object] : [],
     )
     const manifests = objects.map((object) => JSON.stringify(object, null, 1)).join('\n---\n')
-    const version = /"chart": "vcluster-([^"]+)"/.exec(manifests)?.[1]
-    mkdirSync(join(folder, 'chart/templates'), { recursive: true })
-    writeFileSync(
-      join(folder, 'chart/Chart.yaml'),
-      stringify({ apiVersion: 'v2', name: 'vcluster', version }),
-    )
-    writeFileSync(join(folder, 'chart/templates/all.yaml'), manifests.replaceAll('{{', '{{"{{"}}'))
-    await outputOf(['helm', 'upgrade', '--install', name, './chart', '--values=v.yaml', inNamespace], options)
+    const version = /"chart": "vcluster-([^"]+)"/.exec(manifests)?.[1] ?? ''
+    const chartFolder = helmShim.locateChart(version, path)
+    mkdirSync(join(chartFolder, 'templates'), { recursive: true })
+    writeFileSync(join(chartFolder, 'Chart.yaml'), stringify({ apiVersion: 'v2', name: 'vcluster', version }))
+    writeFileSync(join(chartFolder, 'templates/all.yaml'), manifests.replaceAll('{{', '{{"{{"}}'))
+    return ['vcluster', `--version=${version}`, '--repo=https://charts.loft.sh', `--values=${path}`]
+  }
+
+  const helm = (...args: string[]) => outputOf(['helm', ...args, inNamespace], options)
+  async function apply(values: object, chart: string): Promise<void> {
+    await helm('upgrade', name, ...(await saveValues('v.yaml', values, chart)), '--install')
   }
 
   const list = (kind: string) => client.list<StatefulSet>(`/apis/apps/v1/namespaces/${namespace}/${kind}`)
@@ -89,7 +112,7 @@ export async function createRelease(lab: Lab, client: LabClient, cli: string): P
   }
 
   const kubectl = (...args: string[]) => outputOf(['kubectl', inNamespace, ...args], options)
-  return { name, namespace, folder, env, kubectl, wizard, apply, isRunning }
+  return { name, namespace, folder, env, kubectl, helm, wizard, saveValues, apply, isRunning }
 }
 
 export async function removeNamespace(client: LabClient, namespace: string): Promise<void> {

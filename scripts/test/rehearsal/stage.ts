@@ -52,6 +52,8 @@ export interface Scenario<Kind extends Store = Store> {
   readonly chart?: string | undefined
   /** Used instead of the shell of the settings. */
   readonly shell?: Shell
+  /** The path of the Helm that is used instead of the one on the `PATH`. */
+  readonly helm?: string
   /** Runs before the installation. */
   readonly prepare?: (store: Kind) => void
   /** @throws with the reason if the printed commands fail it */
@@ -69,10 +71,10 @@ export async function rehearse<Kind extends Store>(
   scenario: Scenario<Kind>,
 ): Promise<void> {
   const { lab, client, cli } = settings
-  const { shell = settings.shell } = scenario
-  for (const program of ['kubectl', 'helm', 'script', 'openssl', shell, ...kind.programs])
+  const { shell = settings.shell, helm = findProgram('helm') } = scenario
+  for (const program of ['kubectl', 'script', 'sha256sum', 'openssl', shell, ...kind.programs])
     findProgram(program)
-  const release = await createRelease(lab, client, cli)
+  const release = await createRelease(lab, client, cli, helm)
   const cleanups: Cleanup[] = [() => removeNamespace(client, release.namespace)]
   try {
     const stage = await setStage(settings, release, kind, scenario, cleanups)
