@@ -9,13 +9,19 @@ export interface Interrupter {
   readonly env: Readonly<Record<string, string>>
   /**
    * Presses Ctrl-C after the nth call that may change something. Returns that call; empty if there were
-   * fewer.
+   * fewer. With a pattern for `grep -E`, only the calls that match it count.
    */
-  readonly interruptAfter: (nth: number, procedure: () => Promise<unknown>) => Promise<string>
+  readonly interruptAfter: (
+    nth: number,
+    procedure: () => Promise<unknown>,
+    pattern?: string,
+  ) => Promise<string>
 }
 
 /** The programs with which backups and restores change the cluster, the store or files. */
-const programs = 'kubectl etcdctl etcdutl pg_dump pg_restore mysqldump mysql gzip mktemp chmod mv'.split(' ')
+const programs = 'kubectl helm etcdctl etcdutl pg_dump pg_restore mysqldump mysql gzip mktemp chmod mv'.split(
+  ' ',
+)
 
 /** Wraps these programs, so that blocks run as they are printed, and get Ctrl-C from their terminal. */
 export function createInterrupter(folder: string): Interrupter {
@@ -27,7 +33,8 @@ export function createInterrupter(folder: string): Interrupter {
   return {
     folder,
     env: { CTRL_C_REQUEST: ctrlCRequest },
-    async interruptAfter(nth, procedure) {
+    async interruptAfter(nth, procedure, pattern = '') {
+      writeFileSync(join(folder, 'pattern'), `${pattern}\n`)
       writeFileSync(join(folder, 'interrupted'), '')
       setCallsLeft(nth)
       await procedure().finally(() => setCallsLeft(0))

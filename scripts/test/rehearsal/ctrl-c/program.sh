@@ -6,11 +6,13 @@ PATH=${PATH#*:}
 case "$program $*" in
   'kubectl get secret/'*) ;; # It writes a certificate or a key to a file.
   'kubectl get '* | 'kubectl wait '* | 'kubectl rollout status '* | 'kubectl config '* | 'kubectl port-forward '*) exec kubectl "$@" ;;
+  'helm get '* | 'helm history '*) exec helm "$@" ;;
 esac
 
 "$program" "$@" || exit
 read -r left <"$folder/calls-left"
 [ "$left" -gt 0 ] || exit 0
+printf '%s\n' "$program $*" | grep -Eq -f "$folder/pattern" || exit 0
 echo $((left - 1)) >"$folder/calls-left"
 [ "$left" = 1 ] || exit 0
 printf '%s' "$program $*" >"$folder/interrupted"
