@@ -12,7 +12,7 @@ export interface PodNetwork {
 }
 
 /** Members that do not exist yet need a name, too. */
-const ordinals = [0, 1, 2, 3, 4]
+export const ordinals = [0, 1, 2, 3, 4]
 
 export const hasLabels = ({ metadata }: Stored<Pod>, labels: Readonly<Record<string, string>>): boolean =>
   Object.entries(labels).every(([key, value]) => metadata.labels?.[key] === value)

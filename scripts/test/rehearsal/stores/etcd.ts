@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http'
 import { request } from 'node:https'
 import { join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
-import type { PodNetwork } from '../kubelet/network.ts'
+import { ordinals, type PodNetwork } from '../kubelet/network.ts'
 import { messageOf, outputOf } from '../programs.ts'
 import type { Release } from '../release.ts'
 import { readLoadedCertificate } from './certificates.ts'
@@ -114,7 +114,9 @@ function openEtcd(release: Release, network: PodNetwork): Etcd {
       return first.data
     },
     async served() {
-      const answers = await Promise.allSettled(members().map(readMember))
+      // During a rebuild, etcd may have more members than `size`.
+      const names = ordinals.map((ordinal) => memberName(release, ordinal))
+      const answers = await Promise.allSettled(names.map(readMember))
       return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value.data] : []))
     },
     close: () => Promise.resolve(),
