@@ -4,32 +4,35 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { readLab } from './drills/kubeconfig.ts'
 import { connectToLab } from './drills/simulator/client.ts'
-import { messageOf } from './rehearsal/programs.ts'
+import { findProgram, messageOf, outputOf } from './rehearsal/programs.ts'
 import { exitUnrehearsed, type RehearsalEntry, rehearseEntries, stopRequested } from './rehearsal/runner.ts'
 import { scenariosOfDatabases } from './rehearsal/scenarios/database.ts'
 import { diskScenarios } from './rehearsal/scenarios/disks.ts'
 import { scenariosOfEtcd } from './rehearsal/scenarios/etcd.ts'
 import { firstRestore, scenariosOfEveryStore } from './rehearsal/scenarios/every-store.ts'
 import { listLostNamespaceScenarios } from './rehearsal/scenarios/lost-namespace.ts'
+import { scenariosOfRebuild } from './rehearsal/scenarios/rebuild/scenarios.ts'
 import { scheduledSqliteScenarios } from './rehearsal/scenarios/scheduled-sqlite.ts'
 import { scheduledScenarios } from './rehearsal/scenarios/scheduled.ts'
 import { stoppedEtcdRestore, stoppedSqliteRestores } from './rehearsal/scenarios/stopped-restore.ts'
 import { rehearse, type Scenario, type Settings } from './rehearsal/stage.ts'
 import { databaseOf } from './rehearsal/stores/database.ts'
 import { mariadb, postgresql } from './rehearsal/stores/dialects.ts'
-import { etcdIn } from './rehearsal/stores/etcd.ts'
+import { type Etcd, etcdIn } from './rehearsal/stores/etcd.ts'
 import { sqlite } from './rehearsal/stores/sqlite.ts'
 import type { Store, StoreKind } from './rehearsal/stores/store.ts'
 import { type Shell, shells } from './rehearsal/terminal.ts'
 
 /**
- * `npm run test:rehearsal -- --kubeconfig FILE --etcd FOLDER`: runs the backups, restores and repairs that
- * the command line prints against real etcd, PostgreSQL and MariaDB, and compares the data. For SQLite, the
- * vCluster CLI is a stand-in.
+ * `npm run test:rehearsal -- --kubeconfig FILE --etcd FOLDER`: runs the backups, restores, repairs and
+ * rebuilds that the command line prints against real etcd, PostgreSQL and MariaDB, and compares the data. For
+ * SQLite, the vCluster CLI is a stand-in.
  *
  *   --kubeconfig FILE  the file that `scripts/test/drills/lab.sh start` wrote
  *   --etcd FOLDER      contains etcd, etcdctl and etcdutl (`scripts/test/rehearsal/get-etcd.sh`); repeat it
  *                      for each version
+ *   --helm FILE        the Helm that installs and rebuilds in the scenarios of rebuild (helm on the PATH);
+ *                      repeat it for each major version
  *   --chart VERSION    the chart of the scheduled backups, whose image decides which programs of etcd the job
  *                      has
  *   --cli FILE         the built command line (release/vcluster-wizard.js)
@@ -37,7 +40,7 @@ import { type Shell, shells } from './rehearsal/terminal.ts'
  *                      repeated
  *   --shell NAME       bash, dash or zsh (bash); the scenarios of ctrl-c always run in bash and zsh
  *   --interruptions N  at how many calls of kubectl a procedure fails (4); Ctrl-C is pressed after every
- *                      change
+ *                      change, but in a rebuild only after some
  *
  * Needs Linux with user namespaces, and on the PATH: kubectl, helm, zsh, openssl, busybox, rclone, minio, and
  * the servers and clients of both databases. BusyBox must not be a build whose shell finds applets without
@@ -49,6 +52,7 @@ const { values: options } = parseArgs({
   options: {
     kubeconfig: { type: 'string' },
     etcd: { type: 'string', multiple: true },
+    helm: { type: 'string', multiple: true },
     chart: { type: 'string' },
     cli: {
       type: 'string',
@@ -83,12 +87,31 @@ const entriesOf = <Kind extends Store>(
     run: () => rehearse(settings, kind, scenario),
   }))
 
+async function listScenariosOfHelm(file?: string): Promise<Scenario<Etcd>[]> {
+  const helm = file === undefined ? findProgram('helm') : resolve(file)
+  const major = /^v(\d+)\./.exec(await outputOf([helm, 'version', '--short']))?.[1]
+  if (!major) throw new Error('it prints no version')
+  return scenariosOfRebuild.map((scenario) => ({
+    ...scenario,
+    id: `rebuild/helm-${major}/${scenario.id}`,
+    helm,
+  }))
+}
+
+const rebuildScenarios: Scenario<Etcd>[] = []
+for (const file of options.helm ?? [undefined]) {
+  const scenarios = await listScenariosOfHelm(file).catch(messageOf)
+  if (typeof scenarios === 'string') exitUnrehearsed(`Cannot use ${file ?? 'Helm'}: ${scenarios}`)
+  rebuildScenarios.push(...scenarios)
+}
+
 const etcdScenarios = [
   ...scenariosOfEveryStore,
   ...scenariosOfEtcd,
   ...diskScenarios,
   ...listLostNamespaceScenarios('deployed-etcd'),
   stoppedEtcdRestore,
+  ...rebuildScenarios,
   ...scheduledScenarios.map((scenario) => ({ ...scenario, chart: options.chart })),
 ]
 const failingEtcd = (reason: string): RehearsalEntry[] =>

@@ -42,6 +42,21 @@ export async function printedByPlan(
   return { backup: blocksOf([backup]), restore: blocksOf([restore]) }
 }
 
+export interface Rebuild {
+  readonly rebuild: readonly string[]
+  readonly wayBack: readonly string[]
+}
+
+/** For the change from `v.yaml` to another values file, whose path must be valid in the terminal. */
+export async function readPrintedRebuild(release: Release, file: string, chart: string): Promise<Rebuild> {
+  const args = ['--from=v.yaml', `--to=${file}`, `--from-chart=${chart}`, '--rebuild-etcd']
+  const { plan } = await release.wizard<{ plan: readonly Step[] }>('plan', ...args)
+  const rebuild = plan.find(({ id }) => id === 'rebuild-etcd')?.commands
+  const wayBack = plan.find(({ id }) => id === 'roll-back')?.commands
+  if (!rebuild || !wayBack) throw new Error('the plan lacks the rebuild of etcd or its way back')
+  return { rebuild, wayBack }
+}
+
 async function firstAnswer(release: Release, text: string) {
   writeFileSync(join(release.folder, 'log.txt'), text)
   const { symptom, answers = [] } = await release.wizard<Diagnosis>('diagnose', 'log.txt', '--file=v.yaml')

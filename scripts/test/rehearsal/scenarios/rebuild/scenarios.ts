@@ -1,0 +1,113 @@
+import type { Scenario } from '../../stage.ts'
+import { type Etcd, memberName } from '../../stores/etcd.ts'
+import { followBlocks } from '../../user.ts'
+import { startMembers } from '../etcd-faults.ts'
+import { defineScenario, type RebuildStage } from './change.ts'
+import {
+  type Call,
+  expectOnNewVolumes,
+  expectOnOldVolumes,
+  expectRefusals,
+  expectSafePause,
+  expectSuspended,
+  goBack,
+  interrupt,
+  rebuild,
+} from './steps.ts'
+
+// A rebuild takes too long for Ctrl-C after every change, so bash and zsh each get some of them.
+
+async function rebuildTwice(stage: RebuildStage): Promise<void> {
+  await rebuild(stage, 'after the rebuild', await stage.judge.change('before the rebuild'))
+  await expectRefusals(stage)
+}
+
+async function repeatUntilDone(stage: RebuildStage): Promise<void> {
+  const { judge } = stage
+  await interrupt(stage, 'rebuild', 'the lock', await judge.change('before the trial snapshot'))
+  // The control plane still runs, so the trial snapshot must not be the one that is restored.
+  const state = await judge.change('after the lock')
+  for (const call of ['a snapshot', 'the upgrade', 'the restore of a member'] as const)
+    await interrupt(stage, 'rebuild', call, state)
+  await rebuild(stage, 'after 4 interruptions and a last run', state)
+}
+
+async function repeatUntilUnlocked(stage: RebuildStage): Promise<void> {
+  const { judge } = stage
+  const state = await judge.change('before the rebuild')
+  const calls = ['the record of the snapshot', 'the deletion of etcd', 'the deletion of a claim'] as const
+  for (const call of [...calls, 'the unlock'] as const) await interrupt(stage, 'rebuild', call, state)
+  const when = 'after Ctrl-C at the unlock'
+  stage.store.size = stage.to.members
+  await judge.expectRunning(when)
+  await judge.expectData(when, state)
+  judge.expectStarts(when, state)
+  await expectOnNewVolumes(stage, when)
+  await expectRefusals(stage)
+}
+
+/** Each round has a call of the rebuild, and then those at which the way back is interrupted. */
+async function goBackInRounds(stage: RebuildStage, ...rounds: (readonly [Call, ...Call[]])[]): Promise<void> {
+  for (const [call, ...callsOfWayBack] of rounds) {
+    const state = await stage.judge.change(`before ${call}`)
+    await interrupt(stage, 'rebuild', call, state)
+    for (const later of callsOfWayBack) await interrupt(stage, 'wayBack', later, state)
+    await goBack(stage, `after Ctrl-C at ${call} and the way back`, state)
+  }
+}
+
+/** Without the old claim, the upgrade starts an empty etcd, and gives the control plane its replicas. */
+async function upgradeInBetween(stage: RebuildStage): Promise<void> {
+  const { judge, release, from } = stage
+  const state = await judge.change('before the rebuild')
+  await interrupt(stage, 'rebuild', 'the deletion of a claim', state)
+  await release.helm('upgrade', release.name, ...from.helmArguments)
+  const when = 'after an upgrade with the old values'
+  await expectSafePause(stage, when, state)
+  await expectSuspended(stage, when)
+  await rebuild(stage, `${when} and a second run`, state)
+}
+
+async function goBackWithoutMember(stage: RebuildStage): Promise<void> {
+  const { judge, release, kubelet, terminal, blocks } = stage
+  const state = await judge.change('before the rebuild')
+  await interrupt(stage, 'rebuild', 'the upgrade', state)
+  await expectSuspended(stage, 'after Ctrl-C at the upgrade')
+  // The script asks this member first.
+  kubelet.heldDown.add(memberName(release, 0))
+  const { failure } = await followBlocks(terminal, blocks.wayBack)
+  if (failure) throw new Error(`the way back without member 0 failed with ${failure}`)
+  const when = 'after the way back without member 0'
+  if (judge.expectStarts(when, state) === 0) throw new Error(`${when}, the control plane was not restarted`)
+  await expectOnOldVolumes(stage, when)
+  startMembers(stage)
+  await judge.expectRunning(when)
+  await judge.expectData(when, state)
+}
+
+const growth = { members: [1, 3] } as const
+const reduction = { members: [3, 1] } as const
+
+export const scenariosOfRebuild: readonly Scenario<Etcd>[] = [
+  defineScenario('complete', { members: [3, 5] }, rebuildTwice),
+  { ...defineScenario('ctrl-c/repeat/bash', growth, repeatUntilDone), shell: 'bash' },
+  { ...defineScenario('ctrl-c/repeat/zsh', reduction, repeatUntilUnlocked), shell: 'zsh' },
+  {
+    ...defineScenario('ctrl-c/way-back/bash', growth, (stage) =>
+      goBackInRounds(
+        stage,
+        ['the lock'],
+        ['the restore of a member', 'the deletion of a claim', 'the rollback'],
+      ),
+    ),
+    shell: 'bash',
+  },
+  {
+    ...defineScenario('ctrl-c/way-back/zsh', reduction, (stage) =>
+      goBackInRounds(stage, ['the deletion of a claim', 'the reservation of a volume']),
+    ),
+    shell: 'zsh',
+  },
+  defineScenario('upgrade-in-between', { ...growth, hasBackupJob: true }, upgradeInBetween),
+  defineScenario('way-back-without-member', { ...reduction, hasBackupJob: true }, goBackWithoutMember),
+]
