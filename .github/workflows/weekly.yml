@@ -91,6 +91,7 @@ jobs:
         run: |
           "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/kubernetes" --override-channels --channel conda-forge \
             kubernetes-server=1.34 kubernetes-client=1.34 kubernetes-helm=4 etcd minio-server rclone
+          "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/helm-3" --override-channels --channel conda-forge kubernetes-helm=3
           echo "$RUNNER_TEMP/kubernetes/bin" >> "$GITHUB_PATH"
           sudo apt-get update
           sudo apt-get install --yes busybox mariadb-server postgresql zsh
@@ -99,7 +100,9 @@ jobs:
       - name: Allow user namespaces
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash scripts/test/drills/lab.sh start "$RUNNER_TEMP/lab"
-      - run: npm run test:rehearsal -- --kubeconfig "$RUNNER_TEMP/lab/kubeconfig" --etcd "$RUNNER_TEMP/etcd"
+      - run: |
+          npm run test:rehearsal -- --kubeconfig "$RUNNER_TEMP/lab/kubeconfig" --etcd "$RUNNER_TEMP/etcd" \
+            --helm "$RUNNER_TEMP/helm-3/bin/helm" --helm "$RUNNER_TEMP/kubernetes/bin/helm"
       - if: always()
         run: bash scripts/test/drills/lab.sh stop "$RUNNER_TEMP/lab"
   installers:
