@@ -126,6 +126,9 @@ const buildFinalStep = (context: EtcdContext): PlanStep => ({
     runbookBlock.warning(
       t`Put the new values into the file that you deploy. The old ones would undo the change, and may break etcd.`,
     ),
+    runbookBlock.text(
+      t`Under Helm 4, the next upgrade that changes the replicas of the control plane needs --force-conflicts.`,
+    ),
     ...stayInContext(
       runbookBlock.titledCommand(
         t`List the old volumes of etcd`,

@@ -20,7 +20,7 @@ import {
 const callPatterns = {
   'the lock': '^kubectl patch deployment/.*/metadata/generation',
   'a snapshot': '^etcdctl snapshot save',
-  'the record of the snapshot': '^kubectl patch deployment/.*"add","path":"[^"]*~1snapshot","value":"[^"]',
+  'the record of the snapshot': '^kubectl patch deployment/.*[.]db"',
   'the deletion of etcd': '^kubectl delete statefulset/.*--cascade',
   'the deletion of a claim': '^kubectl delete pvc/',
   'the upgrade': '^helm upgrade .*--history-max',
@@ -114,7 +114,7 @@ export async function expectRefusals(stage: RebuildStage): Promise<void> {
   const state = await judge.change('after the rebuild')
   const before = await listVersions(stage)
   for (const [when, pasted, reason] of [
-    ['after a second rebuild', blocks.rebuild, /Stopped: .*(?:has finished|not that of the values)/],
+    ['after a second rebuild', blocks.rebuild, /Stopped: .*has finished/],
     ['after a late way back', blocks.wayBack, /Stopped: no rebuild is unfinished/],
   ] as const) {
     const { failure } = await followBlocks(terminal, pasted)
