@@ -11,7 +11,14 @@ import {
   type ValueChange,
 } from '../../core/cluster/changes/index.ts'
 import { type DeriveOptions, type JsonObject } from '../../core/index.ts'
-import { type PlanReportWarning, type Plan, type PlanInput, buildPlan } from '../../operate/plan/plan.ts'
+import {
+  type PlanReportWarning,
+  type Plan,
+  type PlanInput,
+  buildPlan,
+  type EtcdRebuild,
+  planEtcdRebuild,
+} from '../../operate/plan/plan.ts'
 import {
   type ChangedFile,
   compareInstallers,
@@ -29,8 +36,7 @@ import { listFilesForPlanCommands } from './input-files.ts'
 import { completeInstallerDetails, listLostObjectEffects, readInstallerInputs } from './installer-change.ts'
 import { buildManualEditBlocks } from './manual-edit.ts'
 import { buildSaveValuesBlocks } from './save-files.ts'
-import { type EtcdRebuild, planEtcdRebuild } from '../../operate/plan/etcd-rebuild.ts'
-import { applyRebuildOption } from './rebuild-option.ts'
+import { applyRebuildOption, type RebuildDetails } from './rebuild-option.ts'
 import { getInputName } from '../input/read-input.ts'
 import { describeHowToFetch } from '../input/built-in-charts.ts'
 
@@ -47,7 +53,7 @@ import { describeHowToFetch } from '../input/built-in-charts.ts'
  * The result for a change that upgrades the release, as opposed to replacing it with another release. It
  * inherits the effects and the steps, and adds what the report of the command line needs.
  */
-export interface ChangeDetails extends PlannedChange {
+export interface ChangeDetails extends PlannedChange, RebuildDetails {
   readonly kind: 'change'
   readonly rows: readonly ChangedValueRow[]
   /** How long the new chart version gets fixes. */
@@ -60,10 +66,6 @@ export interface ChangeDetails extends PlannedChange {
   /** The installer's file before and after the change. Null unless both sides have the same kind of file. */
   readonly file: ChangedFile | null
   readonly isHarmfulOrRejected: boolean
-  /** What the report says about `--rebuild-etcd`. */
-  readonly rebuildRemarks: readonly string[]
-  /** The steps are those of the rebuild. */
-  readonly isRebuild: boolean
 }
 
 interface RenderedNewValues {

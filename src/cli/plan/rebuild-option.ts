@@ -1,14 +1,19 @@
-import type { EtcdRebuild } from '../../operate/plan/etcd-rebuild.ts'
-import type { Plan, PlanStep } from '../../operate/plan/plan.ts'
-import type { ChangeDetails } from './change.ts'
+import type { EtcdRebuild, Plan, PlanStep } from '../../operate/plan/plan.ts'
 import type { PlanChangeOptions } from './options.ts'
 
-/** `--rebuild-etcd` changes only the steps. The effects and the exit code stay, so that no pipeline passes. */
+export interface RebuildDetails {
+  /** What the report says about `--rebuild-etcd`. */
+  readonly rebuildRemarks: readonly string[]
+  /** The steps are those of the rebuild. */
+  readonly isRebuild: boolean
+}
+
+/** `--rebuild-etcd` changes only the steps. The exit code stays, so that no pipeline passes. */
 export function applyRebuildOption(
   plan: Plan,
   rebuild: EtcdRebuild | null,
   { rebuildEtcd: isRequested }: PlanChangeOptions,
-): Pick<ChangeDetails, 'plan' | 'rebuildRemarks' | 'isRebuild'> {
+): RebuildDetails & { readonly plan: Plan } {
   if (!isRequested || !rebuild)
     return { plan, rebuildRemarks: listRemarks(rebuild, isRequested), isRebuild: false }
   if (rebuild.isPossible) {

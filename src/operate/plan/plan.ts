@@ -39,6 +39,7 @@ export { renderReleaseWithExactChart } from '../../core/cluster/running-changes.
 export type { RunbookBlock, RunbookCommandBlock } from '../runbook/write.ts'
 export { countRequiredUpgrades, describePlanRestarts } from './restarts.ts'
 export { doesCommandTakeValuesFile, getDefaultInstallerFileName } from './files.ts'
+export { type EtcdRebuild, planEtcdRebuild } from './etcd-rebuild.ts'
 export { toExtensionOfCopy } from './new-files.ts'
 export { isRecoveryStep } from './recovery/recovery-steps.ts'
 export { collectAddedFindings, type PlanReportWarning } from './findings.ts'

@@ -11,7 +11,7 @@ export interface HelmShim {
   readonly locateChart: (version: string, valuesFile: string) => string
 }
 
-/** Creates a `helm` that takes the vCluster chart from a local folder, and passes the command to `program`. */
+/** Creates a `helm` that takes the chart from a local folder, and passes the command to `program`. */
 export function createHelmShim(folder: string, program: string): HelmShim {
   const charts = join(folder, 'charts')
   mkdirSync(charts, { recursive: true })

@@ -24,5 +24,5 @@ export function needsConfirmation(id: string, { hostCheckResults }: DerivedView)
   return check?.isMet === null && ['Software', 'WorkerNodes'].includes(check.requiredObject.kind)
 }
 
-/** Not a check: marks a copy of a running cluster's values, in the one list that outlasts edits and reloads. */
+/** Not a check: marks a copy of a running cluster's values, in a list that outlasts edits and reloads. */
 export const secondClusterMarker = 'second-cluster'

@@ -144,7 +144,7 @@ test('offers no fix that breaks the running virtual cluster', async () => {
   const fresh = (await run(before)).find(({ rule }) => rule === 'etcd-replicas-even')
   const deployed = (await run(before, { cluster: running })).find(({ rule }) => rule === 'etcd-replicas-even')
   expect(fresh?.fix?.title).toBe('Use 3 etcd members')
-  expect(deployed?.message).toBe(fresh?.message)
+  expect(deployed?.message).toMatch(new RegExp(`^${fresh?.message} .*--rebuild-etcd`))
   expect(deployed?.fix).toBeUndefined()
 })
 

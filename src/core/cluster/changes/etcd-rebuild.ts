@@ -25,7 +25,7 @@ const curedEffectIds: ReadonlySet<EffectId> = new Set([
   'claim-class-fixed',
 ])
 
-/** A new StatefulSet with new volumes needs no manual steps for these. A bigger cluster often comes with them. */
+/** These often come with more members. A new StatefulSet with new volumes needs no steps for them. */
 const needlessStepEffectIds: ReadonlySet<EffectId> = new Set(['claims-grow-by-hand', 'pod-management-fixed'])
 
 /**

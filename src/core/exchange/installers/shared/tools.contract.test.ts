@@ -59,7 +59,8 @@ async function runbookFor(tool: InstallerId): Promise<Runbook> {
 /** The commands of a section in the runbook. */
 async function sectionOf(id: string, tool: InstallerId): Promise<readonly string[]> {
   const { sections } = await runbookFor(tool)
-  return commandsIn(sections.find((section) => section.id === id)?.blocks ?? [])
+  const commands = commandsIn(sections.find((section) => section.id === id)?.blocks ?? [])
+  return commands.map((command) => command.replace(/ --(?:kube-)?context="\$HOST_CONTEXT"/, ''))
 }
 
 const isOfTool = (text: string): boolean => /^(?:flux|argocd|kubectl patch application)/.test(text)

@@ -24,7 +24,7 @@ function assertFound(negation: '' | '!', pattern: string, reason: string): Print
   return buildShellAssertion(negation ? shellCode`! ${grep}` : grep, reason)
 }
 
-/** The chart hashes all values. Only the start is printed, because the whole would confirm a guessed password. */
+/** The chart hashes all values. A plan is shared, so it has only the start of that hash. */
 export function buildCheckValuesCommands(
   { view }: RunbookContext,
   printManifests: PrintedCommand,

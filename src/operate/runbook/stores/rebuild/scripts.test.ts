@@ -5,7 +5,7 @@ import type { Texts } from '../../../../core/text/shell/scratch-machine.setup.ts
 import { planEtcdRebuild } from '../../../plan/etcd-rebuild.ts'
 import { blocksOfStep, inputBetween } from '../../../plan/plan-between.fixture.ts'
 import { commandsIn, withBackupJob } from '../stand-ins.fixture.ts'
-import { createHost } from './host.fixture.ts'
+import { createHost } from './host.setup.ts'
 
 async function printScripts(storageClass: string) {
   const buildValues = (replicas: number) => {

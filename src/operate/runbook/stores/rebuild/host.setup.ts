@@ -66,7 +66,9 @@ const kubectl = `( ${functions}
     'get sts,'*) echo deployment/shop ;;
     'auth can-i'*) [ "$3:$4$(option --subresource "$@")" != "$(get denied)" ] ;;
     patch*--dry-run*) get gates-work ;;
-    *--dry-run*) [ "$1" != create ] || real cat >/dev/null; [ "$1" != "$(get rejected)" ] || { echo Forbidden; exit 1; } ;;
+    *--dry-run*)
+      [ "$1" != create ] || real cat >/dev/null
+      [ "$1" != "$(get rejected)" ] || { echo Forbidden; exit 1; } ;;
     'get storageclass '*) [ "$3" = ssd ] ;;
     'get storageclasses'*) get classes ;;
     'get deployment/shop '*labels.*) echo "$(get run),$(get gate)" ;;
