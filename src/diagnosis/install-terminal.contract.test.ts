@@ -97,3 +97,12 @@ dev-0   0/1     Pending   0          9m`
   const answer = JSON.stringify(diagnoseInput({ text, values: null, release: config.release }, referenceData))
   expect(/--context=[\w$]+/.exec(answer)?.[0] ?? '').toBe(option)
 })
+
+test('a message in an echoed script is not a report that the namespace is gone', () => {
+  const text = `$ (
+>   echo 'Stopped: see "The namespace is gone" in the runbook.' >&2; false
+> )
+error: timed out waiting for the condition on pods/dev-0`
+  const answer = JSON.stringify(diagnoseInput({ text, values: null, release: config.release }, referenceData))
+  expect(answer).not.toContain('namespace-gone')
+})

@@ -90,7 +90,7 @@ export function CannotUpgradePanel({
 }
 
 function describeMissingCommands(rowCount: number, canRebuild: boolean): string {
-  if (canRebuild) return t`A plain upgrade cannot do this, but a rebuild of etcd can.`
+  if (canRebuild) return t`A plain upgrade cannot do this.`
   return rowCount > 1
     ? t`There are no commands until these changes are reverted.`
     : t`There are no commands until this change is reverted.`

@@ -60,6 +60,7 @@ test.each([
     etcd({}, { statefulSet: ownVolume }),
     etcd(pool, { statefulSet: { ...ownVolume, ...pool } }),
   ],
+  ['--force-new-cluster', four, etcd({ ...members(3), extraArgs: ['--force-new-cluster'] })],
   ['does not show which values run', four, three, '--from-chart=0.28.0'],
   ['OrderedReady', four, etcd({ ...members(3), scheduling: { podManagementPolicy: 'OrderedReady' } })],
 ])('there is no rebuild, and the plan says why: %s', async (reason, from, to, ...options) => {

@@ -81,6 +81,8 @@ export function findDescribedLoss({ evidence, deploymentMode }: OutputWithCluste
   const clauses = lines.flatMap((line, lineIndex) => {
     const isNearStartOrEnd = Math.min(lineIndex, lines.length - lineIndex) < searchedLinesAtEachEnd
     if (!isNearStartOrEnd || !mayBeWrittenByUser(lineIndex, evidence)) return []
+    // A terminal echoes our scripts, with the messages that they did not print.
+    if (line.includes("echo 'Stopped: ")) return []
     return listStatedClauses(line).map((text) => ({ text, lineIndex }))
   })
   for (const [symptomId, patterns] of Object.entries(patternsBySymptomId)) {

@@ -1,4 +1,4 @@
-import type { Symptom } from './symptom.ts'
+import type { Cause, Symptom } from './symptom.ts'
 
 // Faults that show in the state of a cluster, and not in a single error message. Code detects these symptoms
 // and then looks them up by their ID, so most of them have no `patterns`.
@@ -22,6 +22,19 @@ const workloadDescriptionPattern = /^(?:Update Strategy|StrategyType):/
 
 const describeWorkloadCommand =
   'kubectl describe statefulsets,deployments --selector=app=vcluster,release=$VC --namespace=$NS'
+
+export const unfinishedRebuildCause: Cause = {
+  title: 'A rebuild of etcd has not finished',
+  checkCommand: describeWorkloadCommand,
+  outputIfConfirmed: 'It has the label vcluster-wizard/rebuild.',
+  warningText:
+    'Never remove the gate vcluster-wizard/restoring: on an empty etcd, the control plane deletes all workloads.',
+  steps: [
+    {
+      text: 'Run the rebuild again, or its way back. Apply and "plan --rebuild-etcd" print both, from the values before and after.',
+    },
+  ],
+}
 
 export const clusterStateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after a quota, a LimitRange and Pod Security had rejected the pod.
@@ -92,20 +105,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
     // The column GATES beside the name of a pod.
     patterns: [/^[\w.-]+ +vcluster-wizard\/restoring\s*$/],
     meaning: 'A scheduling gate locks the control plane.',
-    causes: [
-      {
-        title: 'A rebuild of etcd has not finished',
-        checkCommand: describeWorkloadCommand,
-        outputIfConfirmed: 'It has the label vcluster-wizard/rebuild.',
-        warningText:
-          'Never remove the gate vcluster-wizard/restoring: on an empty etcd, the control plane deletes all workloads.',
-        steps: [
-          {
-            text: 'Run the rebuild again, or its way back. Apply and "plan --rebuild-etcd" print both, from the values before and after.',
-          },
-        ],
-      },
-    ],
+    causes: [unfinishedRebuildCause],
   },
   {
     id: 'endless-conflict',

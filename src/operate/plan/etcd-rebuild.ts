@@ -6,9 +6,9 @@ import { addContextGuard, buildKubeContextPrompt } from '../runbook/host-guard.t
 import { findBackupCronJob } from '../runbook/stores/backup-job.ts'
 import { describeEtcdPrograms, findDeployedEtcdMinor } from '../runbook/stores/etcd.ts'
 import type { EtcdContext } from '../runbook/stores/rebuild/checks.ts'
-import { oldEtcdLabel } from '../runbook/stores/rebuild/functions.ts'
+import { selectOldVolumes } from '../runbook/stores/rebuild/functions.ts'
 import { buildRebuildScript, buildWayBackScript } from '../runbook/stores/rebuild/scripts.ts'
-import { buildRetainedVolumeBlocks, getClusterWideName } from '../runbook/stores/workload-volumes.ts'
+import { buildRetainedVolumeBlocks } from '../runbook/stores/workload-volumes.ts'
 import { kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { findErrorsNotInRunningRelease } from './findings.ts'
 import { buildRunbookContextOfState, type PlanInput, type PlanStep } from './input.ts'
@@ -124,7 +124,7 @@ const buildFinalStep = (context: EtcdContext): PlanStep => ({
   title: t`Update your own file, and review the volumes`,
   blocks: [
     runbookBlock.warning(
-      t`Put the new values into the file that you deploy. The old ones would undo the change, and may break etcd.`,
+      t`Put the new values into the file that you deploy. Do not deploy the old ones or roll back, even if the control plane does not start: that may break etcd.`,
     ),
     runbookBlock.text(
       t`Under Helm 4, the next upgrade that changes the replicas of the control plane needs --force-conflicts.`,
@@ -132,11 +132,8 @@ const buildFinalStep = (context: EtcdContext): PlanStep => ({
     ...stayInContext(
       runbookBlock.titledCommand(
         t`List the old volumes of etcd`,
-        kubectlWithoutNamespace(context, 'get', 'pv', [
-          '--selector',
-          `${oldEtcdLabel}=${getClusterWideName(context)}`,
-        ]),
-        t`Released volumes keep their data, and still cost money. Erase them yourself once you trust the result. Bound volumes are in use.`,
+        kubectlWithoutNamespace(context, 'get', 'pv', selectOldVolumes(context)),
+        t`Released volumes have outdated data, and still cost money: erase them yourself once you trust the result. Bound volumes are in use. The new volumes have the reclaim policy of their class.`,
       ),
       ...(hasPrivateNodes(context.view.effectiveValues) ? [] : buildRetainedVolumeBlocks(context)),
     ),

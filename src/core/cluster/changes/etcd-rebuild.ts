@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { readConfigHash } from '../../chart/render-values.ts'
 import type { InstallerDetails } from '../../config.ts'
-import { formatPath, isSameJson, read } from '../../text/values/tree.ts'
+import { formatPath, isSameJson, read, splitDottedPath } from '../../text/values/tree.ts'
+import { joinFlagsWithValues } from '../../text/formats/args.ts'
 import { findDataLocation } from '../topology/data-location.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { findCauseOfEffect, listUserChangedPaths } from './changed-settings.ts'
@@ -61,8 +61,10 @@ export function listEtcdRebuildObstacles(
       ...obstacles,
       t`The versions of vCluster, Kubernetes and etcd must stay. Upgrade them separately.`,
     ]
-  if (readConfigHash(runningRelease.manifests) === readConfigHash(newRelease.manifests))
+  if (readValuesHash(runningRelease) === readValuesHash(newRelease))
     obstacles.push(t`This chart does not show which values run. Upgrade it first.`)
+  for (const flag of listObstructingFlags(newRelease))
+    obstacles.push(t`Remove the flag ${flag} of etcd from the new values.`)
 
   const isMovingOnlyEtcd = movedParts.every((part) => part === 'etcd')
   const otherEffects = effects.filter((effect) => {
@@ -117,8 +119,26 @@ function hasChartsOwnClaims(release: RenderedRelease): boolean {
   )
 }
 
+const readImage = (workload: Workload | null): string => read.string(workload?.containers[0], ['image'])
+
 function listVersions(release: RenderedRelease): readonly string[] {
   const { controlPlane, etcd } = findReleaseObjects(release)
-  const readImage = (workload: Workload | null): string => read.string(workload?.containers[0], ['image'])
   return [release.catalog.chartVersion, readKubernetesTag(release), readImage(controlPlane), readImage(etcd)]
+}
+
+/** The script compares this annotation with Helm's. */
+const readValuesHash = (release: RenderedRelease): string =>
+  read.string(
+    findReleaseObjects(release).controlPlane?.object,
+    splitDottedPath('spec.template.metadata.annotations.vClusterConfigHash'),
+  )
+
+/** With these, new members form separate clusters, do not start, or keep the log of the empty etcd. */
+const obstructingFlagPattern = /^--?(?:force-new-cluster(?!=false)|initial-cluster-state=existing|wal-dir)/
+
+function listObstructingFlags(release: RenderedRelease): readonly string[] {
+  const command = read.list(findReleaseObjects(release).etcd?.containers[0], ['command'])
+  return joinFlagsWithValues(command).flatMap(
+    ({ joinedArgument }) => obstructingFlagPattern.exec(String(joinedArgument))?.[0] ?? [],
+  )
 }

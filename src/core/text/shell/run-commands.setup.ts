@@ -78,6 +78,7 @@ export function runGroups(
   const commands = groups.flatMap((group) => [separator, ...group.map(withoutFolder)])
   const script = [
     'set -eu',
+    'HOST_CONTEXT=CONTEXT',
     ...editors,
     anyVersion,
     ...instant,

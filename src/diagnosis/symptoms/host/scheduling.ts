@@ -1,3 +1,4 @@
+import { unfinishedRebuildCause } from '../cluster-state.ts'
 import { wrapInVclusterConnect } from '../commands.ts'
 import {
   componentsInAndOutsideVcluster,
@@ -10,6 +11,8 @@ import type { Cause, Symptom } from '../symptom.ts'
 // The known messages that appear when the scheduler finds no node for a pod.
 
 const maxTolerationLines = 20
+
+const rebuildGatePattern = /name"?: ?"?vcluster-wizard\/restoring/
 
 /**
  * Matches an old ReplicaSet with pods in `kubectl describe`:
@@ -417,6 +420,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The controller that set the gate has not released the pod',
+        excludingPatterns: [rebuildGatePattern],
         appliesToComponents: componentsInAndOutsideVcluster,
         checkCommand:
           'kubectl get pods --output=custom-columns=NAME:.metadata.name,GATES:.spec.schedulingGates[*].name --namespace=$NS',
@@ -427,6 +431,11 @@ export const schedulingSymptoms: readonly Symptom[] = [
             text: 'Find out what this controller is waiting for, or ask an administrator to exclude the namespace from it.',
           },
         ],
+      },
+      {
+        ...unfinishedRebuildCause,
+        appliesToComponents: ['control-plane'],
+        supportingPatterns: [rebuildGatePattern],
       },
     ],
   },

@@ -118,8 +118,12 @@ export const formatRestoreRetryNote = (): string =>
 export const buildWaitForNoPodsCommand = (
   target: CommandTarget,
   { selector }: NamedWorkload,
+  ...options: readonly ShellOption[]
 ): PrintedCommand =>
-  kubectl(target, 'wait', 'pod', ['--for', 'delete'], ['--selector', selector], ['--timeout', '5m'])
+  kubectl(target, 'wait', 'pod', ['--for', 'delete'], ['--selector', selector], ...options, [
+    '--timeout',
+    '5m',
+  ])
 
 export const buildScaleWorkloadCommand = (
   target: CommandTarget,

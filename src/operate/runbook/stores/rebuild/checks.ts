@@ -76,6 +76,9 @@ export const buildCheckStateCommands = (context: EtcdContext): readonly PrintedC
   ),
 ]
 
+const assertRight = (check: PrintedCommand) =>
+  buildShellAssertion(check, 'you lack this right.', shellCode`echo "$right" >&2`)
+
 /** The rights that are first used during the outage. The checks themselves prove the others. */
 export function buildCheckRightsCommands(context: RunbookContext): readonly PrintedCommand[] {
   const verbsByResource = {
@@ -90,8 +93,6 @@ export function buildCheckRightsCommands(context: RunbookContext): readonly Prin
   )
   const [verb, resource] = [{ shellText: '"${right%:*}"' }, { shellText: '"${right#*:}"' }]
   const scaled = new Set(['statefulsets', `${context.controlPlane.kind.toLowerCase()}s`])
-  const assertRight = (check: PrintedCommand) =>
-    buildShellAssertion(check, 'you lack this right.', shellCode`echo "$right" >&2`)
   return [
     buildLoopOverWords(
       'right',

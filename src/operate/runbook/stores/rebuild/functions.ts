@@ -14,10 +14,15 @@ import {
   defineShellFunction,
   shellCode,
 } from '../../../../core/text/shell/compose.ts'
-import { buildReleaseHelmCommand, kubectl } from '../../write.ts'
+import { buildReleaseHelmCommand, kubectl, kubectlWithoutNamespace } from '../../write.ts'
 import { findBackupCronJob } from '../backup-job.ts'
 import { etcdctl, getDeployedEtcdAccess } from '../etcd-access.ts'
-import { buildStopWorkloadCommands } from '../procedure.ts'
+import {
+  buildScaleWorkloadCommand,
+  buildWaitForNoPodsCommand,
+  jsonVariableSlot,
+  toJsonWordWithVariables,
+} from '../procedure.ts'
 import { buildPatchVolumeCommand, buildReadVolumeCommand, getClusterWideName } from '../workload-volumes.ts'
 import type { EtcdContext } from './checks.ts'
 import * as lock from './lock.ts'
@@ -25,20 +30,25 @@ import * as lock from './lock.ts'
 // The shell functions with which both the rebuild of etcd and its way back begin.
 
 /** Marks every volume whose claim a rebuild deletes. No printed command erases these. */
-export const oldEtcdLabel = 'vcluster-wizard/old-etcd'
+const oldEtcdLabel = 'vcluster-wizard/old-etcd'
 
 export const volume = wordWithShellVariables('$volume')
 export const checkLock = shellCode`check_lock`
+/** Runs etcdctl in the pod `$member`. The first call, before the lock, shows whether its image has that. */
+export function askMember(context: EtcdContext, verb: string, ...args: readonly (string | ShellOption)[]) {
+  const access = getDeployedEtcdAccess(context, context.deployedEtcd)
+  return etcdctl(
+    { ...access, memberPodRef: wordWithShellVariables('pod/$member'), mayLackEtcdctl: false },
+    verb,
+    ...args,
+  )
+}
+
 /** Prints each key that does not expire, with the revision of its last change. */
 const listKeysProgram = String.raw`$1 == "\"Key\"" { key = $0 } $1 == "\"ModRevision\"" { revision = $3 } $1 == "\"Lease\"" && $3 == 0 { print key, revision }`
 
 export function defineSharedFunctions(context: EtcdContext): readonly PrintedCommand[] {
   const { deployedEtcd: etcd } = context
-  const access = {
-    ...getDeployedEtcdAccess(context, etcd),
-    memberPodRef: wordWithShellVariables('pod/$member'),
-    mayLackEtcdctl: false,
-  }
   const options: ShellOption[] = [
     ['--prefix'],
     ['--keys-only'],
@@ -70,9 +80,8 @@ export function defineSharedFunctions(context: EtcdContext): readonly PrintedCom
     defineShellFunction(
       'read_member',
       chainCommands(
-        shellCode`${etcdctl(access, 'get', '/', ...options)} ${redirectToFile(getWorkFilePath('keys'))}`,
+        shellCode`${askMember(context, 'get', '/', ...options)} ${redirectToFile(getWorkFilePath('keys'))}`,
         shellCode`grep -q '^"Count"' "$work/keys"`,
-        shellCode`cluster=$(grep '^"ClusterID"' "$work/keys")`,
         shellCode`awk ${listKeysProgram} "$work/keys" > "$work/list"`,
         shellCode`grep -q /namespaces/kube-system "$work/list"`,
         shellCode`fingerprint=$(cksum < "$work/list")`,
@@ -81,7 +90,12 @@ export function defineSharedFunctions(context: EtcdContext): readonly PrintedCom
     defineShellFunction(
       'stop_control_plane',
       checkLock,
-      ...buildStopWorkloadCommands(context, context.controlPlane),
+      buildScaleWorkloadCommand(context, context.controlPlane, 0),
+      // Scaling down leaves evicted pods.
+      buildWaitForNoPodsCommand(context, context.controlPlane, [
+        '--field-selector',
+        'status.phase!=Failed,status.phase!=Succeeded',
+      ]),
       ...buildSuspendCommands(context, 'true'),
       ...buildCheckNoBackupCommands(context),
     ),
@@ -156,3 +170,23 @@ export function buildCheckNoBackupCommands(context: EtcdContext): readonly Print
     ),
   ]
 }
+
+/**
+ * Renames the former claim of `$volume`. The recovery of a deleted namespace finds volumes by that name, and
+ * must not take an outdated one for the store.
+ */
+export const buildRenameClaimCommands = (context: EtcdContext, prefix: '' | 'outdated-') => [
+  assignShellVariable('claim', buildReadVolumeCommand(context, volume, '.spec.claimRef.name')),
+  kubectlWithoutNamespace(context, 'patch', 'pv', volume, [
+    '--patch',
+    toJsonWordWithVariables(
+      { spec: { claimRef: { name: prefix + jsonVariableSlot } } },
+      wordWithShellVariables('${claim#outdated-}'),
+    ),
+  ]),
+]
+
+export const selectOldVolumes = (context: EtcdContext): ShellOption => [
+  '--selector',
+  `${oldEtcdLabel}=${getClusterWideName(context)}`,
+]

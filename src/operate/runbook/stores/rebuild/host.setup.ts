@@ -24,7 +24,7 @@ const functions = `
     for index in $(real seq 0 $(($2 - 1))); do
       [ -z "$(volume_of $index)" ] || continue
       volume=new-$(get revision)-$index
-      [ "$(get phase.old-$index)" != Available ] || volume=old-$index
+      [ "$(get phase.old-$index)$(get prefix.old-$index)" != Available ] || volume=old-$index
       [ -e "host/policy.$volume" ] || { put "policy.$volume" Delete; put "data.$volume" empty; }
       put "claim.data-shop-etcd-$index" "$volume"; put "phase.$volume" Bound
       [ "$(get "data.$volume")$(get suspend)" != emptyfalse ] || fault 'the job may save the empty etcd'
@@ -54,7 +54,6 @@ const patchControlPlane = `
 const printKeys = `
   index=\${2##*-}; volume=$(volume_of "$index")
   [ -n "$volume" ] && [ -n "$(get members)" ] && [ "$index" != "$(get down)" ] || exit 1
-  echo '"ClusterID" :' "1$(get "cluster.$index")"
   [ "$(get "data.$volume")" = empty ] ||
     printf '%s\\n' '"Key" : "/registry/namespaces/kube-system"' "\\"ModRevision\\" : $(get "data.$volume")" '"Lease" : 0'
   printf '%s\\n' '"Key" : "/registry/events/a"' "\\"ModRevision\\" : $(get revision)" '"Lease" : 7'
@@ -83,6 +82,9 @@ const kubectl = `( ${functions}
     'get pvc --selector'*) echo tenant ;;
     'get pvc '*) for file in host/claim.*; do [ ! -s "$file" ] || echo "\${file#*.}=$(get "\${file#*/}")"; done ;;
     'get pvc/'*) get "claim.\${2#*/}" ;;
+    'get pv --selector'*) for file in host/phase.*; do [ "$(get "\${file#*/}")" != Released ] || echo "\${file#*.}"; done ;;
+    'get pv '*claimRef*) echo "$(get "prefix.$3")claim" ;;
+    'patch pv '*'"claimRef":{"name"'*) put "prefix.$3" "$(between "$*" '"name":"' 'claim"')" ;;
     'get pv '*phase*) get "phase.$3" | real grep . ;;
     'get pv '*) get "policy.$3" ;;
     'patch pv '*Retain*) [ -n "$(get ignores-retain)" ] || put "policy.$3" Retain ;;
@@ -96,6 +98,8 @@ const kubectl = `( ${functions}
     'delete pvc/'*) delete_claim "\${2#*/}" ;;
     run*) put mounted "$(between "$*" '"claimName":"' '"')" ;;
     exec*'mv restored'*) put "data.$(get "claim.$(get mounted)")" old ;;
+    exec*'member list'*) [ "\${2##*-}" = "$(get alone)" ] && echo 'a, started' || real seq -f '%g, started' 4 ;;
+    'wait pod'*app=vcluster,*) [ -z "$(get evicted)" ] || case "$*" in *phase!=Failed*) ;; *) exit 1 ;; esac ;;
     exec*'etcdctl get'*) ${printKeys} ;;
   esac )`
 
@@ -153,7 +157,7 @@ export function createHost(state: Texts) {
   const machine = scratchMachine(Object.fromEntries(files), programs)
   return {
     run: (script: string, variables: Texts = {}, shell?: string) =>
-      machine.run(script, { DATA: data, WHEN: 'never', ...variables }, shell),
+      machine.run(`rm -f host/happened\n${script}`, { DATA: data, WHEN: 'never', ...variables }, shell),
     readState: () => machine.files('host'),
   }
 }

@@ -32,7 +32,13 @@ async function printScripts(storageClass: string) {
 
 const { rebuild, wayBack, startHost } = await printScripts('ssd')
 const unlocked = { faults: '', run: '', gate: '', replicas: '1', suspend: 'false' }
-const rebuilt = { ...unlocked, values: 'new', members: '3', 'policy.tenant': 'Retain' }
+const rebuilt = {
+  ...unlocked,
+  values: 'new',
+  members: '3',
+  'policy.tenant': 'Retain',
+  'prefix.old-1': 'outdated-',
+}
 const onOldVolumes = { ...unlocked, values: 'old', members: '2', 'claim.data-shop-etcd-1': 'old-1' }
 const locked = { faults: '', gate: 'vcluster-wizard/restoring' }
 const failAt = (WHEN: string) => ({ WHEN, THEN: 'exit 1' })
@@ -70,7 +76,7 @@ test.each<[string, Texts, Texts?]>([
   ['Flux or Argo CD', { marks: '"argocd.argoproj.io/tracking-id":"shop"' }],
   ['not all pods of the control plane', { ready: '' }],
   ['not all members', { 'ready-members': '1' }],
-  ['split into several clusters', { 'cluster.1': '2' }],
+  ['split into several clusters', { alone: '1' }],
   ['this member is empty', { 'data.old-1': 'empty' }],
   ['does not answer', { cut: 'yes' }],
   ['delete:persistentvolumeclaims', { denied: 'delete:persistentvolumeclaims' }],
@@ -98,8 +104,12 @@ test('without a class in the values, the host needs a default one', async () => 
   expect(scripts.startHost().run(scripts.rebuild).err).toContain('no default storage class')
 })
 
-test('harmless annotations and a suspended job are left as they are', () => {
-  const { run, readState } = startHost({ marks: '"argocd.argoproj.io/sync-wave":"1"', suspend: 'true' })
+test('harmless annotations, an evicted pod and a suspended job are left as they are', () => {
+  const { run, readState } = startHost({
+    marks: '"argocd.argoproj.io/sync-wave":"1"',
+    evicted: 'yes',
+    suspend: 'true',
+  })
   expect([run(rebuild).ok, readState()]).toMatchObject([true, { ...rebuilt, suspend: 'true' }])
 })
 
@@ -156,6 +166,42 @@ test.each([
   expect(calls.filter((call) => new RegExp(`^${forbiddenCall}(?!.*--dry-run)`, 's').test(call))).toEqual([])
 })
 
+test('a run that is taken over after its last copy does not start etcd', () => {
+  const { run } = startHost()
+  const start = 'kubectl scale statefulset/shop-etcd --replicas=3 --namespace=team --context=CONTEXT'
+  const THEN = 'case $(get mounted) in *-2) put run other ;; *) real rm host/happened ;; esac'
+  expect(run(rebuild, { WHEN: 'exec*mv restored*', THEN }).calls).not.toContain(start)
+})
+
+test.each([
+  ['get pv old-1*phase*', 'kubectl patch pv old-0 .*claimRef'],
+  ['patch pv old-1*uid*', 'helm rollback'],
+])('a way back that is taken over at "%s" stops before "%s"', (WHEN, forbiddenCall) => {
+  const { run } = startHost()
+  run(rebuild, {
+    FAILING: 'kubectl scale statefulset/shop-etcd --replicas=0 --namespace=team --context=CONTEXT',
+  })
+  const THEN = 'case $(get members) in "") put run other ;; *) real rm host/happened ;; esac'
+  const { err, calls } = run(wayBack, { WHEN, THEN })
+  expect([err, calls.filter((call) => new RegExp(`^${forbiddenCall}`).test(call))]).toEqual([
+    expect.stringContaining('taken over'),
+    [],
+  ])
+})
+
+test('a run that is taken over during its snapshot does not record that', () => {
+  const { run, readState } = startHost()
+  run(rebuild, { WHEN: 'patch*.db*', THEN: 'put run other' })
+  expect(readState()['state']).not.toContain('.db')
+})
+
+test('a run does not take over from one that began after its checks', () => {
+  const { run, readState } = startHost()
+  run(rebuild, failAt('scale deployment/*'))
+  run(rebuild, { WHEN: 'get storageclass*', THEN: 'put run other' })
+  expect(readState()).toMatchObject({ run: 'other', members: '2' })
+})
+
 test('the unlock itself fails if another run has just taken over', () => {
   const { run, readState } = startHost()
   run(rebuild, { WHEN: 'patch*"remove"*', THEN: 'put run other' })
@@ -166,6 +212,7 @@ test.each([
   ['the old members have different data', 'scale deployment/*', 'put data.old-1 other'],
   ['a backup job is running', 'scale deployment/*', 'put active job'],
   ['other data than the old etcd', 'exec*endpoint health*', 'put "data.$(volume_of 2)" other'],
+  ['split into several clusters', 'exec*endpoint health*', 'put alone 2'],
   ['something else has deployed', 'exec*endpoint health*', 'deploy old 2'],
   ['not in the current directory', 'patch*.db*', 'real rm shop-*.db'],
 ])('the control plane stays locked: %s', (reason, WHEN, THEN) => {

@@ -19,7 +19,7 @@ import {
   shellCode,
 } from '../../../../core/text/shell/compose.ts'
 import { listNamedWorkloads } from '../../runbook-context.ts'
-import { buildReleaseHelmCommand, kubectl } from '../../write.ts'
+import { buildReleaseHelmCommand, kubectl, kubectlWithoutNamespace } from '../../write.ts'
 import { findBackupCronJob } from '../backup-job.ts'
 import { buildDryRunCheck, dryRunOption } from '../dry-run/dry-run.ts'
 import { getDeployedEtcdAccess, selectEtcdMember } from '../etcd-access.ts'
@@ -28,7 +28,10 @@ import { buildWaitForRolloutCommand } from '../procedure.ts'
 import { buildReserveVolumeCommands, buildRetainVolumesCommands } from '../workload-volumes.ts'
 import * as checks from './checks.ts'
 import {
+  askMember,
   buildCheckNoBackupCommands,
+  buildRenameClaimCommands,
+  selectOldVolumes,
   buildSuspendCommands,
   checkLock,
   defineSharedFunctions,
@@ -103,12 +106,7 @@ export function buildRebuildScript(
       ...lock.buildTryGateCommands(from),
       kubectl(from, 'delete', from.deployedEtcd.kindAndName, ...claimRefs, dryRunOption),
       buildDryRunCheck(to, [restore.dryRun], listNamedWorkloads(from)),
-      shellCode`first_cluster=`,
-      compareMembers(
-        from,
-        '"$cluster" = "${first_cluster:=$cluster}"',
-        'etcd is split into several clusters. Repair it first.',
-      ),
+      buildCheckMembersLoop(from),
       // A trial, which proves the programs.
       shellCode`save_snapshot; unpack_snapshot`,
       ...buildRetainVolumesCommands(from),
@@ -129,11 +127,7 @@ export function buildRebuildScript(
     // Only once, because etcd may be empty in a later run.
     runIf(
       shellCode`test -z "$BACKUP"`,
-      compareMembers(
-        from,
-        '"$fingerprint" = "${expected:=$fingerprint}"',
-        'the old members have different data. Go back.',
-      ),
+      buildCheckMembersLoop(from, 'the old members have different data. Go back.'),
       shellCode`save_snapshot`,
       lock.buildRecordSnapshotCommand(from),
     ),
@@ -160,11 +154,7 @@ export function buildRebuildScript(
     buildWaitForRolloutCommand(to, to.deployedEtcd),
     ...restore.replaceDataCommands,
     // A half-restored etcd reports that it is healthy.
-    compareMembers(
-      to,
-      '"$fingerprint" = "$expected"',
-      'this member has other data than the old etcd. Run the block again.',
-    ),
+    buildCheckMembersLoop(to, 'this member has other data than the old etcd. Run the block again.'),
     ...buildStartCommands(to, to.controlPlane.replicas),
     shellCode`echo 'Done: etcd is rebuilt.'`,
   )
@@ -192,7 +182,13 @@ export function buildWayBackScript(from: checks.EtcdContext): PrintedCommand {
       assignShellVariable('found', buildReadOldManifests(from)),
       buildLoopOverVariable('volume', 'old_volumes', readPhase(from)),
       shellCode`remove_etcd`,
-      buildLoopOverVariable('volume', 'old_volumes', checkLock, ...buildReserveVolumeCommands(from, volume)),
+      buildLoopOverVariable(
+        'volume',
+        'old_volumes',
+        checkLock,
+        ...buildRenameClaimCommands(from, ''),
+        ...buildReserveVolumeCommands(from, volume),
+      ),
       checkLock,
       buildReleaseHelmCommand(from, 'rollback', wordWithShellVariables('$old_revision'), keepHistory),
       expectNextRevision,
@@ -208,32 +204,43 @@ export function buildWayBackScript(from: checks.EtcdContext): PrintedCommand {
 const buildReadOldManifests = (context: checks.EtcdContext): PrintedCommand =>
   buildReleaseHelmCommand(context, 'get manifest', ['--revision', wordWithShellVariables('$old_revision')])
 
-function compareMembers(
-  { deployedEtcd }: checks.EtcdContext,
-  comparison: string,
-  reason: string,
-): PrintedCommand {
-  const printMember = shellCode`echo "$member" >&2`
+/** @param differenceReason also compares the data with `$expected`, or else with that of the first member */
+function buildCheckMembersLoop(context: checks.EtcdContext, differenceReason?: string): PrintedCommand {
+  const { pods } = context.deployedEtcd
+  const assert = (check: PrintedCommand, reason: string) =>
+    buildShellAssertion(check, reason, shellCode`echo "$member" >&2`)
+  const comparison = { shellText: '"$fingerprint" = "${expected:=$fingerprint}"' }
   return buildLoopOverWords(
     'member',
-    deployedEtcd.pods,
-    buildShellAssertion(
-      shellCode`read_member`,
-      'this member is empty, or does not answer with a quorum.',
-      printMember,
+    pods,
+    assert(shellCode`read_member`, 'this member is empty, or does not answer with a quorum.'),
+    // Separate clusters can have the same ID and the same data. A removed pod stays in the list.
+    assignShellVariable('found', askMember(context, 'member list')),
+    assert(
+      shellCode`test "$(echo "$found" | grep -c ,)" -ge ${String(pods.length)}`,
+      'this member does not know all others: etcd is split into several clusters.',
     ),
-    buildShellAssertion(shellCode`test ${{ shellText: comparison }}`, reason, printMember),
+    ...(differenceReason ? [assert(shellCode`test ${comparison}`, differenceReason)] : []),
   )
 }
 
-/** The job is resumed first, because no run can follow the unlock. */
+/** All else comes before the unlock, because no run can follow that. */
 const buildStartCommands = (context: checks.EtcdContext, replicas: number | '#$old_replicas') => [
   shellCode`stop_control_plane; read_release`,
   buildShellAssertion(
     shellCode`test "$revision" = "$wanted_revision"`,
     'something else has deployed meanwhile. Run the block again.',
   ),
+  assignShellVariable(
+    'volumes',
+    kubectlWithoutNamespace(context, 'get', 'pv', selectOldVolumes(context), [
+      '--output',
+      'jsonpath={.items[?(@.status.phase=="Released")].metadata.name}',
+    ]),
+  ),
+  buildLoopOverVariable('volume', 'volumes', ...buildRenameClaimCommands(context, 'outdated-')),
   ...buildSuspendCommands(context, '"${was_suspended:-false}"'),
   lock.buildUnlockCommand(context, replicas),
+  shellCode`echo 'Unlocked: etcd has all data. If the control plane does not start, correct its values and upgrade. Do not roll back.'`,
   buildWaitForRolloutCommand(context, context.controlPlane),
 ]
