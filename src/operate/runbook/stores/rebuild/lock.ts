@@ -83,7 +83,7 @@ export const buildFindLastRunCommands = (context: RunbookContext): readonly Prin
   ),
   buildShellAssertion(
     shellCode`test -z "$last_run" || ${testLockOf('$last_run')}`,
-    `the gate is gone, so the control plane may have run on other data. Restore the file at the end of its annotation ${stateAnnotation} as the runbook describes, then remove its label ${runLabel}.`,
+    `the gate is gone, so the control plane may have run on other data. Only if objects are missing, restore the file at the end of its annotation ${stateAnnotation} as the runbook describes. Then remove its label ${runLabel}.`,
   ),
 ]
 
