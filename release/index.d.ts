@@ -331,6 +331,8 @@ export declare function plan(
       readonly fromChart?: string
       /** The chart version of the first installation. */
       readonly created?: string
+      /** If a rebuild of deployed etcd can make the change, `plan` has its steps. Nothing else differs. */
+      readonly rebuildEtcd?: boolean
     },
 ): Promise<Plan | Rejected>
 
