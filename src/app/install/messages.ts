@@ -22,7 +22,7 @@ export const messages = {
   hostCheckButton: () => t`Run one command and paste its output`,
   unchangeableSettings: () => t`Name, namespace, backing store and storage class cannot be changed later.`,
   unchangeableSettingsWithDeployedEtcd: () =>
-    t`Name, namespace and backing store cannot be changed later, and the storage class only by a rebuild of etcd with Helm.`,
+    t`Name, namespace and backing store are final. A new storage class takes a rebuild.`,
   startsEmpty: () =>
     t`This second virtual cluster starts empty: nothing copies the objects or volumes of the first. Keep that one until you have migrated its workloads and their data.`,
   unchangeableSettingsWithoutHost: () => t`Name and backing store cannot be changed later.`,
