@@ -99,6 +99,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: kubectl 1.34 after a deployment during an interrupted rebuild.
   {
     id: 'locked-for-rebuild',
     rankedAs: earlyRank,
