@@ -138,7 +138,7 @@ const obstructingFlagPattern = /^--?(?:force-new-cluster(?!=false)|initial-clust
 
 function listObstructingFlags(release: RenderedRelease): readonly string[] {
   const command = read.list(findReleaseObjects(release).etcd?.containers[0], ['command'])
-  return joinFlagsWithValues(command).flatMap(
-    ({ joinedArgument }) => obstructingFlagPattern.exec(String(joinedArgument))?.[0] ?? [],
+  return joinFlagsWithValues(command).flatMap(({ joinedArgument }) =>
+    typeof joinedArgument === 'string' ? (obstructingFlagPattern.exec(joinedArgument)?.[0] ?? []) : [],
   )
 }

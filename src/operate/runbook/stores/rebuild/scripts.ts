@@ -204,23 +204,24 @@ export function buildWayBackScript(from: checks.EtcdContext): PrintedCommand {
 const buildReadOldManifests = (context: checks.EtcdContext): PrintedCommand =>
   buildReleaseHelmCommand(context, 'get manifest', ['--revision', wordWithShellVariables('$old_revision')])
 
+const assertOfMember = (check: PrintedCommand, reason: string): PrintedCommand =>
+  buildShellAssertion(check, reason, shellCode`echo "$member" >&2`)
+
 /** @param differenceReason also compares the data with `$expected`, or else with that of the first member */
 function buildCheckMembersLoop(context: checks.EtcdContext, differenceReason?: string): PrintedCommand {
   const { pods } = context.deployedEtcd
-  const assert = (check: PrintedCommand, reason: string) =>
-    buildShellAssertion(check, reason, shellCode`echo "$member" >&2`)
   const comparison = { shellText: '"$fingerprint" = "${expected:=$fingerprint}"' }
   return buildLoopOverWords(
     'member',
     pods,
-    assert(shellCode`read_member`, 'this member is empty, or does not answer with a quorum.'),
+    assertOfMember(shellCode`read_member`, 'this member is empty, or does not answer with a quorum.'),
     // Separate clusters can have the same ID and the same data. A removed pod stays in the list.
     assignShellVariable('found', askMember(context, 'member list')),
-    assert(
+    assertOfMember(
       shellCode`test "$(echo "$found" | grep -c ,)" -ge ${String(pods.length)}`,
       'this member does not know all others: etcd is split into several clusters.',
     ),
-    ...(differenceReason ? [assert(shellCode`test ${comparison}`, differenceReason)] : []),
+    ...(differenceReason ? [assertOfMember(shellCode`test ${comparison}`, differenceReason)] : []),
   )
 }
 
