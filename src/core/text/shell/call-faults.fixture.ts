@@ -57,6 +57,11 @@ const neededOptions: Readonly<Record<string, readonly string[]>> = {
   create: ['--filename'],
 }
 
+/** The rebuild of etcd removes its members on purpose, and asks the host about that first. */
+const isRemovalOfEtcd = (words: readonly string[], options: readonly string[]): boolean =>
+  words.filter((word) => owner.test(word)).every((word) => /^statefulset\/.*-etcd$/.test(word)) &&
+  (options.includes('--cascade=foreground') || options.includes('--dry-run=server'))
+
 /** Faults of kubectl calls that its options do not show. */
 function kubectlFaults(
   verb: string,
@@ -70,8 +75,8 @@ function kubectlFaults(
     ...(hasSelector && words.some((word) => word.includes('/')) ? ['a selector next to a name'] : []),
     ...(verb === 'delete' &&
     words.some((word) => owner.test(word)) &&
-    !option(options, '--cascade') &&
-    !option(options, '--dry-run')
+    !options.includes('--cascade=orphan') &&
+    !isRemovalOfEtcd(words, options)
       ? ['deletes what the object owns']
       : []),
   ]
