@@ -149,11 +149,11 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedUpgrade>
 }
 
 function planRebuild({ options, unreadableValuesNotes }: LoadedChange, input: PlanInput): EtcdRebuild | null {
-  const valuesFiles = options.to?.map(getInputName)
-  return planEtcdRebuild(
-    { ...input, installer: { ...input.installer, valuesFiles } },
-    { hasMissingValues: unreadableValuesNotes.length > 0 },
-  )
+  const valuesFiles = options.to?.map(getInputName) ?? []
+  // The findings of the plan are cached for its input, and a copy would be linted again.
+  const inputWithFiles =
+    valuesFiles.length > 1 ? { ...input, installer: { ...input.installer, valuesFiles } } : input
+  return planEtcdRebuild(inputWithFiles, { hasMissingValues: unreadableValuesNotes.length > 0 })
 }
 
 /** `--values` prints only the values then, which must not be saved as a HelmRelease or an Application. */

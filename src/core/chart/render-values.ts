@@ -1,11 +1,10 @@
 import type { HelmRejection } from './catalog/validate.ts'
-import { type Manifest, findRenderedObject } from './render/chart.ts'
+import { type Manifest, findRenderedObject, readConfigHash } from './render/chart.ts'
 import { configYamlBySecret } from './render/manifests.ts'
 import type { Release } from '../config.ts'
 import type { ChartRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject, Path } from '../text/json.ts'
 import { type LoadedChart, createValuesMerger } from './render-config.ts'
-import { getAtPath } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
 
 // Renders a values file as `helm template` would. It is for callers that have only the file, and not the
@@ -99,10 +98,4 @@ function readConfigYaml(manifests: readonly Manifest[]): string {
   if (!secret) return ''
   // The Secret has the text only in base64. `chart.render` has stored the plain text in this map.
   return configYamlBySecret.get(secret) ?? ''
-}
-
-export function readConfigHash(manifests: readonly Manifest[]): string | null {
-  const workload = findRenderedObject(manifests, 'statefulset.yaml')
-  const hash = getAtPath(workload, ['spec', 'template', 'metadata', 'annotations', 'vClusterConfigHash'])
-  return typeof hash === 'string' ? hash : null
 }

@@ -32,6 +32,8 @@ export function planEtcdRebuild(
   { hasMissingValues = false, valuesFileName = '' } = {},
 ): EtcdRebuild | null {
   const { runningRelease, newRelease } = input
+  // Every plan asks, so the effects are listed again only where they can matter.
+  if (runningRelease.topology.store !== 'deployed-etcd') return null
   const effects = listChangeEffects(runningRelease, newRelease)
   const isInDoubt = hasMissingValues || input.hasLegacyValuesFormat === true
   const change = { runningRelease, newRelease, effects, hasMissingValues: isInDoubt }

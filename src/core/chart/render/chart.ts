@@ -3,6 +3,7 @@ import type { Release } from '../../config.ts'
 import type { ChartRenderEncoders } from '../../text/go/encodings.ts'
 import type { HelmErrorKind } from '../../text/go/helm-error.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 
 // The interface of a chart: how to merge, validate and render values as Helm would.
 
@@ -72,3 +73,9 @@ export interface Chart {
 /** Returns the first object that a chart template (`service.yaml`) renders, or null. */
 export const findRenderedObject = (manifests: readonly Manifest[], template: string): JsonObject | null =>
   manifests.find(({ source, object }) => object && source === `templates/${template}`)?.object ?? null
+
+export function readConfigHash(manifests: readonly Manifest[]): string | null {
+  const workload = findRenderedObject(manifests, 'statefulset.yaml')
+  const hash = getAtPath(workload, ['spec', 'template', 'metadata', 'annotations', 'vClusterConfigHash'])
+  return typeof hash === 'string' ? hash : null
+}

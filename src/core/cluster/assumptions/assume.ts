@@ -205,6 +205,15 @@ export function resolveInstaller(config: InstallationConfig): InstallerDetails {
   return buildDefaultInstaller(deploymentMode, release)
 }
 
+/** Checks whether one values file and the plain chart are not all that is deployed. */
+export const hasMoreInputs = ({
+  wrapper,
+  isRendered,
+  areInputsKnown,
+  valuesFiles = [],
+}: InstallerDetails): boolean =>
+  wrapper !== undefined || isRendered === true || areInputsKnown === false || valuesFiles.length > 1
+
 /**
  * A new virtual cluster on the user's own computer gets the vCluster CLI, which needs no other program. All
  * others get Helm.

@@ -1,7 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import type { InstallerDetails } from '../../config.ts'
-import { formatPath, isSameJson, read, splitDottedPath } from '../../text/values/tree.ts'
+import { formatPath, isSameJson, read } from '../../text/values/tree.ts'
 import { joinFlagsWithValues } from '../../text/formats/args.ts'
+import { readConfigHash } from '../../chart/render/chart.ts'
+import { hasMoreInputs } from '../assumptions/assume.ts'
 import { findDataLocation } from '../topology/data-location.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { findCauseOfEffect, listUserChangedPaths } from './changed-settings.ts'
@@ -46,7 +48,8 @@ export function listEtcdRebuildObstacles(
   if (!effects.some(isCuredByRebuild) && !movedParts.includes('etcd')) return null
 
   const obstacles: string[] = []
-  if (!isPlainHelm(installer))
+  // Helm also stands for Helmfile, wrapper charts and Kustomize.
+  if (installer.tool !== 'helm' || hasMoreInputs(installer))
     obstacles.push(
       t`The rebuild needs a release that you deploy with Helm, from the vCluster chart and one values file.`,
     )
@@ -61,7 +64,7 @@ export function listEtcdRebuildObstacles(
       ...obstacles,
       t`The versions of vCluster, Kubernetes and etcd must stay. Upgrade them separately.`,
     ]
-  if (readValuesHash(runningRelease) === readValuesHash(newRelease))
+  if (readConfigHash(runningRelease.manifests) === readConfigHash(newRelease.manifests))
     obstacles.push(t`This chart does not show which values run. Upgrade it first.`)
   for (const flag of listObstructingFlags(newRelease))
     obstacles.push(t`Remove the flag ${flag} of etcd from the new values.`)
@@ -87,23 +90,6 @@ export function listEtcdRebuildObstacles(
 const isCuredByRebuild = ({ name, affectedComponent }: ChangeEffect): boolean =>
   affectedComponent === 'etcd' && curedEffectIds.has(name)
 
-/** Helm also stands for Helmfile, wrapper charts and Kustomize. */
-function isPlainHelm({
-  tool,
-  wrapper,
-  isRendered,
-  areInputsKnown,
-  valuesFiles = [],
-}: InstallerDetails): boolean {
-  return (
-    tool === 'helm' &&
-    wrapper === undefined &&
-    !isRendered &&
-    areInputsKnown !== false &&
-    valuesFiles.length <= 1
-  )
-}
-
 /** The commands name each member, and the chart's certificates cover no more. */
 const maxMembers = 20
 
@@ -125,13 +111,6 @@ function listVersions(release: RenderedRelease): readonly string[] {
   const { controlPlane, etcd } = findReleaseObjects(release)
   return [release.catalog.chartVersion, readKubernetesTag(release), readImage(controlPlane), readImage(etcd)]
 }
-
-/** The script compares this annotation with Helm's. */
-const readValuesHash = (release: RenderedRelease): string =>
-  read.string(
-    findReleaseObjects(release).controlPlane?.object,
-    splitDottedPath('spec.template.metadata.annotations.vClusterConfigHash'),
-  )
 
 /** With these, new members form separate clusters, do not start, or keep the log of the empty etcd. */
 const obstructingFlagPattern = /^--?(?:force-new-cluster(?!=false)|initial-cluster-state=existing|wal-dir)/

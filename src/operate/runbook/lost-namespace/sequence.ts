@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { hasMoreInputs } from '../../../core/cluster/assumptions/assume.ts'
 import {
   addPauseIfNeeded,
   buildFileRestoreBlocks,
@@ -210,11 +211,8 @@ const createsNamespace = (block: RunbookBlock): boolean =>
 
 function buildReinstallBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const config = { ...context.config, release: { ...context.config.release, isUpgrade: false } }
-  const { wrapper, isRendered, areInputsKnown, valuesFiles = [] } = getConfiguredInstaller(config)
   // The commands of Install give one file to the plain chart, which could start another backing store.
-  const hasMoreInputs =
-    wrapper !== undefined || isRendered || areInputsKnown === false || valuesFiles.length > 1
-  const installBlocks = hasMoreInputs
+  const installBlocks = hasMoreInputs(getConfiguredInstaller(config))
     ? [runbookBlock.text(t`Install it in your usual way, with all its files.`)]
     : (buildInstallSection({ ...context, config }, { isRecovery: true })?.blocks ?? [])
   return [

@@ -1,4 +1,4 @@
-import { readConfigHash } from '../../../../core/chart/render-values.ts'
+import { readConfigHash } from '../../../../core/chart/render/chart.ts'
 import { buildShellCommand, type PrintedCommand } from '../../../../core/text/shell/command.ts'
 import {
   assignShellVariable,

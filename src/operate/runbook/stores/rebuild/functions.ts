@@ -34,6 +34,7 @@ const oldEtcdLabel = 'vcluster-wizard/old-etcd'
 
 export const volume = wordWithShellVariables('$volume')
 export const checkLock = shellCode`check_lock`
+
 /** Runs etcdctl in the pod `$member`. The first call, before the lock, shows whether its image has that. */
 export function askMember(context: EtcdContext, verb: string, ...args: readonly (string | ShellOption)[]) {
   const access = getDeployedEtcdAccess(context, context.deployedEtcd)

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { readConfigHash } from '../../../../core/chart/render-values.ts'
+import { readConfigHash } from '../../../../core/chart/render/chart.ts'
 import type { Texts } from '../../../../core/text/shell/scratch-machine.setup.ts'
 import { planEtcdRebuild } from '../../../plan/etcd-rebuild.ts'
 import { blocksOfStep, inputBetween } from '../../../plan/plan-between.fixture.ts'
