@@ -43,9 +43,12 @@ export function buildDisksSection(context: RunbookContext): RunbookSection | nul
         t`"not checked": the line says why. A new member may need several minutes to reach 500 syncs.`,
       ]),
       runbookBlock.text(
-        context.topology.store === 'deployed-etcd'
-          ? describeEtcdClassChange()
-          : t`Changing the class needs new volumes: restore a backup into a new virtual cluster on SSDs. Only if this one is still empty, remove it with its volume claims and install it again.`,
+        [
+          context.topology.store === 'deployed-etcd'
+            ? describeEtcdClassChange()
+            : t`Changing the class needs new volumes: restore a backup into a new virtual cluster on SSDs.`,
+          t`Only if this one is still empty, remove it with its volume claims and install it again.`,
+        ].join(' '),
       ),
     ],
   }

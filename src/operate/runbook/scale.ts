@@ -43,7 +43,7 @@ function adviseOnReplicas({ topology, deployedEtcd }: RunbookContext): readonly 
   if (!deployedEtcd) return [controlPlaneAdvice]
   return [
     controlPlaneAdvice,
-    t`Do not change the number of etcd members (${deployedEtcd.replicas}), except to 0 and back: new members would form a separate cluster. Another number takes a rebuild of etcd: see Apply in the wizard, or "plan --rebuild-etcd".`,
+    t`Do not change the number of etcd members (${deployedEtcd.replicas}), except to 0 and back: new members would form a separate cluster. Another number takes a rebuild of etcd: see Apply in the wizard, or "plan --rebuild-etcd". Where that is not possible, migrate to embedded etcd or recreate the virtual cluster.`,
   ]
 }
 
