@@ -74,12 +74,11 @@ test.each([
   },
 )
 
-test('errors without a name are assigned only if their number fits, also in a trial of 1.9.0', async () => {
+test('errors without a name are assigned only if their number fits', async () => {
   const error = deny('Add the label team.')
   const text = answer([2, 4], error)
   const paths = [`${etcd}.pods.labels`, 'controlPlane.coredns.deployment.pods.labels']
-  const oldText = text.replaceAll(/.*\.apps.*\n/g, '').replaceAll('of7', 'of5')
-  for (const fitting of [text, oldText, text + text]) expect((await diagnose(fitting)).paths).toEqual(paths)
+  for (const fitting of [text, text + text]) expect((await diagnose(fitting)).paths).toEqual(paths)
   for (const count of [1, 3]) expect((await diagnose(answer([2, 4], error, count))).paths).toEqual([])
 })
 
