@@ -112,7 +112,7 @@ describe() {
   local acceptance="**Accepted** by $(format_code "$EVENT_SENDER") for commit $EVENT_COMMIT. A later push needs a new acceptance."
   if [ "$code" -gt 1 ]; then
     verdict='**A comparison could not run**, so this plan is incomplete and cannot be accepted.'
-  elif [ "$code" = 1 ] && is_label_added && comment --was-shown "$plan" "$(hash_plan "$plan")"; then
+  elif [ "$code" = 1 ] && is_label_added && comment --was-shown "$(hash_plan "$plan")"; then
     code=0 verdict=$acceptance
   elif [ "$code" = 1 ] && is_label_added; then
     verdict='**The label was rejected**, because no comment was found that showed this plan when the label was added.'

@@ -3,7 +3,7 @@
 //
 //   GH_REPO=OWNER/NAME PULL_REQUEST=12 node comment-change.mjs change.md
 //
-// With `--was-shown plan.md HASH`, it only checks that the comment showed that plan for EVENT_COMMIT at
+// With `--was-shown HASH`, it only checks that the comment showed the plan with that hash for EVENT_COMMIT at
 // EVENT_TIME.
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
@@ -65,20 +65,19 @@ function shorten(text, length) {
   return text.slice(0, end).trimEnd() + notice
 }
 
-function wasShown({ body, updated_at }, plan, hash) {
-  const [, verdict = '', ...shownLines] = body.split('\n')
+function wasShown({ body, updated_at }, hash) {
+  const [, verdict = ''] = body.split('\n')
   if (/^\*\*.*? for commit (\w+)/.exec(verdict)?.[1] !== EVENT_COMMIT) return false
-  // With another base branch, the same commit has another plan. Comments up to version 1.8.0 have no hash.
-  const shownHash = /<!-- plan (\w+) -->$/.exec(verdict)?.[1]
-  if (shownHash ? shownHash !== hash : !plan.startsWith(shownLines.join('\n').trim())) return false
+  // With another base branch, the same commit has another plan.
+  if (!verdict.endsWith(`<!-- plan ${hash} -->`)) return false
   // The run of a push may update the comment after the label was added, but before the label's run reads it.
   return verdict.startsWith('**Accepted**') || Date.parse(updated_at) <= Date.parse(EVENT_TIME)
 }
 
 if (process.argv[2] === '--was-shown') {
   const comments = ownComments()
-  const [plan, hash] = [readFileSync(process.argv[3], 'utf8'), process.argv[4]]
-  process.exit(comments.length > 0 && comments.every((comment) => wasShown(comment, plan, hash)) ? 0 : 1)
+  const hash = process.argv[3]
+  process.exit(comments.length > 0 && comments.every((comment) => wasShown(comment, hash)) ? 0 : 1)
 }
 
 // A reviewer accepts the plan in the comment, so the re-run of an earlier commit must not replace it.
