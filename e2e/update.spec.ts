@@ -12,10 +12,9 @@ const readMoved = (file: string): string =>
 
 const buildOwnWorker = (): string => readMoved('sw.js').replace(/version:`\w+`/, 'version:`old`')
 
-function buildWorkerOf18(): string {
-  const lists = /(?<=version:`\w+`,).*?(?=\},caches:)/.exec(readMoved('sw.js'))?.[0]
-  return `const { firstScreenFiles, otherFiles } = {${lists}};\n${readFileSync('e2e/fixtures/worker-1.8.0.js', 'utf8')}`
-}
+/** It serves its cached page, as it does not know that parts are missing. */
+const buildUnawareWorker = (): string =>
+  buildOwnWorker().replace(/otherFiles:.*?(?=,pageAssets:)/, 'otherFiles:[]')
 
 test.use({ serviceWorkers: 'allow' })
 
@@ -97,38 +96,24 @@ async function waitForNewWorker(page: Page, stopOldWorker: StopWorker): Promise<
     .not.toContain(':old')
 }
 
-test('a new worker replaces that of 1.8.0 at once, so that a reload gets the new build', async ({
+test('a returning visitor gets the new build without an offer to reload, and keeps it offline', async ({
   wizard,
   page,
 }) => {
-  const stopOldWorker = await visitOldBuildBriefly(page, buildWorkerOf18())
-  await page.evaluate(() => void (location.href = 'about:blank'))
-  await page.waitForURL('about:blank')
-  deployNewBuild()
-  await page.goBack()
-  await expect(page.locator('html[data-old]')).toBeAttached()
-  await waitForNewWorker(page, stopOldWorker)
-  await page.reload()
-  await expectNewBuildWithWork(wizard)
-})
-
-test('a returning visitor gets the new build at once, and no offer to reload', async ({ wizard, page }) => {
   const stopOldWorker = await visitOldBuildBriefly(page, buildOwnWorker())
   deployNewBuild()
   await page.reload()
   await expectNewBuildWithWork(wizard)
   await waitForNewWorker(page, stopOldWorker)
-  // The page fills the cache only after it has looked for a replaced worker.
-  await expect
-    .poll(() =>
-      page.evaluate(async () => (await (await caches.open((await caches.keys()).join())).keys()).length),
-    )
-    .toBeGreaterThan(150)
   await expect(page.getByText(/new version/)).toHaveCount(0)
+  await site.stop()
+  await page.reload()
+  await expect(page.locator('html:not([data-old])')).toBeAttached()
+  await expect(page.locator('.view-lines').getByText(/replicas:\s7/)).toBeVisible()
 })
 
 test('Reload after a missing part leads past a cached page, and keeps the work', async ({ wizard, page }) => {
-  await visitOldBuildBriefly(page, buildWorkerOf18())
+  await visitOldBuildBriefly(page, buildUnawareWorker())
   deployNewBuild()
   await wizard.share()
   await page.getByRole('button', { name: 'Reload', exact: true }).first().click()

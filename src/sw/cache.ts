@@ -132,28 +132,10 @@ export async function deleteOldCaches(
   { openWindowCount }: { readonly openWindowCount: number },
 ): Promise<void> {
   if (openWindowCount > 1) return
-  const oldNames = await listOldCacheNames(environment)
-  await Promise.all(oldNames.map((name) => environment.caches.delete(name)))
-}
-
-/**
- * Judges the caches of other builds without their workers: files are cached in order, and the last one has
- * the same name in every build.
- */
-export async function areOldCachesIncomplete(environment: WorkerEnvironment): Promise<boolean> {
-  const lastUrl = new URL(listPrecacheUrls(environment).at(-1) ?? pageUrl, environment.scope).href
-  const oldNames = await listOldCacheNames(environment)
-  const copies = await Promise.all(
-    oldNames.map((cacheName) => environment.caches.match(lastUrl, { cacheName, ignoreVary: true })),
-  )
-  return copies.length > 0 && copies.every((copy) => copy === undefined)
-}
-
-async function listOldCacheNames(environment: WorkerEnvironment): Promise<readonly string[]> {
-  const names = await environment.caches.keys()
-  return names.filter(
+  const oldNames = (await environment.caches.keys()).filter(
     (name) => name.startsWith(getCachePrefix(environment)) && name !== getCacheName(environment),
   )
+  await Promise.all(oldNames.map((name) => environment.caches.delete(name)))
 }
 
 /** Browsers reject redirected responses for navigations, so the redirect flag is removed. */

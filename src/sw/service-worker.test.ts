@@ -1,11 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import {
-  areOldCachesIncomplete,
-  respondFromCache,
-  deleteOldCaches,
-  fillCache,
-  findNextUncachedIndex,
-} from './cache.ts'
+import { respondFromCache, deleteOldCaches, fillCache, findNextUncachedIndex } from './cache.ts'
 import { makeSite, scope } from './site.fixture.ts'
 
 const all = ['./', 'assets/a-1.js', 'assets/b-1.js', 'icon.png']
@@ -92,17 +86,6 @@ describe('deleteOldCaches', () => {
     expect(remaining).toHaveLength(left)
     expect(remaining).toEqual(expect.arrayContaining([...names.slice(1), own]))
   })
-})
-
-test('an old cache counts as incomplete until it has the last file', async () => {
-  const old = makeSite('1', online())
-  const { site } = makeSite('2', online(), old.caches)
-  await fillCache(site, all)
-  expect(await areOldCachesIncomplete(site)).toBe(false)
-  await fillCache(old.site, all.slice(0, -1))
-  expect(await areOldCachesIncomplete(site)).toBe(true)
-  await fillCache(old.site, all)
-  expect(await areOldCachesIncomplete(site)).toBe(false)
 })
 
 describe('respondFromCache', () => {

@@ -1,5 +1,4 @@
 import {
-  areOldCachesIncomplete,
   respondFromCache,
   deleteOldCaches,
   fillCache,
@@ -8,7 +7,7 @@ import {
   type Precache,
   type WorkerEnvironment,
 } from './cache.ts'
-import { type FillCacheReply, hasCompleteCache, type ServiceWorkerMessage } from './messages.ts'
+import type { FillCacheReply, ServiceWorkerMessage } from './messages.ts'
 
 // The service worker that makes the page work offline. It caches the files of the first screen when it is
 // installed, and the others in batches that the page asks for.
@@ -24,23 +23,10 @@ const environment: WorkerEnvironment = {
   fetch: (request, options) => self.fetch(request, options),
 }
 
-const takeOverRetryMs = 3000
-
 async function install(): Promise<void> {
   const isFirstScreenCached = await fillCache(environment, environment.precache.firstScreenFiles)
   // The previous worker then keeps its cache, and the browser tries again on the next visit.
   if (!isFirstScreenCached) throw new Error('The page could not be kept')
-  // Workers up to 1.8.0 serve their page even without its parts, and that page cannot offer an update.
-  if (!(await isActiveCacheIncomplete())) return
-  void self.skipWaiting()
-  // Chromium postpones the switch if the old worker gets a request at that moment.
-  setTimeout(() => void self.skipWaiting(), takeOverRetryMs)
-}
-
-async function isActiveCacheIncomplete(): Promise<boolean> {
-  const { active } = self.registration
-  // Firefox 125 does not show one worker to another.
-  return active ? !(await hasCompleteCache(active)) : areOldCachesIncomplete(environment)
 }
 
 async function cleanUpCaches(): Promise<void> {
