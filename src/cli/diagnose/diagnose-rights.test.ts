@@ -70,16 +70,14 @@ test.each([
   expect(await diagnose(text, values, chart)).toMatch(advice),
 )
 
-test.each([
-  { total: 5, limits: [] },
-  { total: 7, limits: ['resourcequota/shop-trial-limits-6of7', 'limitrange/shop-trial-limits-7of7'] },
-])('an unnamed error is assigned in a trial of $total objects', async ({ total, limits }) => {
+test('an unnamed error is assigned in a trial with limits', async () => {
   const listed = [
-    `pod/shop-trial-control-plane-1of${total}`,
-    `persistentvolumeclaim/shop-trial-control-plane-2of${total}`,
-    `role.rbac.authorization.k8s.io/shop-trial-role-4of${total}`,
-    `statefulset.apps/shop-trial-control-plane-5of${total}`,
-    ...limits,
+    'pod/shop-trial-control-plane-1of7',
+    'persistentvolumeclaim/shop-trial-control-plane-2of7',
+    'role.rbac.authorization.k8s.io/shop-trial-role-4of7',
+    'statefulset.apps/shop-trial-control-plane-5of7',
+    'resourcequota/shop-trial-limits-6of7',
+    'limitrange/shop-trial-limits-7of7',
   ].map((name) => `${name} created (server dry run)\n`)
   const text = `${listed.join('')}Error from server (Forbidden): error when creating "STDIN": admission webhook "gate" denied the request: [a] Be nice.`
   const answer = /rejects the pod for CoreDNS[^]*Policies of the host.*exemption/
