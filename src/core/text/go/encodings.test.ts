@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { createHash } from 'node:crypto'
 import { expect, test, describe } from 'vitest'
-import { encodeBase64, decodeBase64, sha256 } from './encodings.ts'
+import { bytesToGoString, encodeBase64, decodeBase64, goStringToBytes, sha256 } from './encodings.ts'
 
 const anyText = fc.string({ unit: 'grapheme', maxLength: 300 })
 
@@ -35,6 +35,11 @@ describe('bytes', () => {
 
   test('decodeBase64 accepts an encoded replacement character', () => {
     expect(decodeBase64('77+9')).toBe('\ufffd')
+  })
+
+  test('a large binary file survives as a Go string', () => {
+    const bytes = Uint8Array.from({ length: 200_000 }, (_, index) => index * 37)
+    expect(Buffer.compare(goStringToBytes(bytesToGoString(bytes)), bytes)).toBe(0)
   })
 
   test.each(['a', 'YQ', 'YQ=', '!!!!', '/w=='])('decodeBase64 rejects %s', (text) => {
