@@ -14,11 +14,14 @@ interface Outcome {
  */
 export async function tryRun(
   args: readonly string[],
-  files: Readonly<Record<string, string>> = {},
+  files: Readonly<Record<string, string | Uint8Array>> = {},
   more: Partial<Io> = {},
 ): Promise<Outcome> {
   const written = { out: '', err: '' }
-  const bytes = (name: string): Uint8Array => new TextEncoder().encode(files[name] ?? '')
+  const bytes = (name: string): Uint8Array => {
+    const content = files[name] ?? ''
+    return typeof content === 'string' ? new TextEncoder().encode(content) : content
+  }
   const io: Io = {
     stdin: (async function* () {
       yield bytes('-')

@@ -29,6 +29,7 @@ export { findTargetAndCompatibleMinors } from './versions/minors.ts'
 export { migrateSettingsToTargetMinor } from './versions/move-settings.ts'
 export { updateInstallerFile, type UpdatedInstallerFile } from './write-back/rewrite.ts'
 export {
+  createEncodingFailure,
   createMissingValuesNote,
   type ImportedRelease,
   type ImportFailure,

@@ -1,6 +1,7 @@
 import type { GitChartRevision, InstallerDetails } from '../core/config.ts'
 import type { Json, JsonObject, Path } from '../core/text/json.ts'
 import type { PasteProblem } from '../core/text/paste/paste-repair.ts'
+import { describeUnknownEncoding } from '../core/text/values/decode-file.ts'
 import type { SourceDocument } from '../core/text/values/documents.ts'
 import type { LocatedSpan } from '../core/text/values/locate.ts'
 import type { ScalarSpellingFinder } from '../core/text/values/scalar-spelling.ts'
@@ -279,6 +280,13 @@ export function createImportFailure(
 ): ImportFailure {
   const fullMessage = reason === 'unreadable' ? createYamlError(message, line, column).message : message
   return { ok: false, reason, message: fullMessage, line, column }
+}
+
+/** Points to the first lost character in the text of a file whose encoding is `unknown`. */
+export function createEncodingFailure(text: string): ImportFailure {
+  const linesUpToLoss = text.slice(0, text.indexOf('\ufffd') + 1).split('\n')
+  const column = linesUpToLoss.at(-1)?.length || 1
+  return createImportFailure('unreadable', describeUnknownEncoding(), linesUpToLoss.length, column)
 }
 
 export type ImportResult = ImportedRelease | ImportFailure

@@ -104,5 +104,5 @@ function findChangedFilePaths(before: RepositorySnapshot, after: RepositorySnaps
 function isSameFile(oldFile: NamedFile | undefined, newFile: NamedFile | undefined): boolean {
   const cannotBeOpened = oldFile?.unreadReason === 'forbidden' || oldFile?.unreadReason === 'damaged'
   if (cannotBeOpened) return false
-  return oldFile?.text === newFile?.text && oldFile?.unreadReason === newFile?.unreadReason
+  return (['text', 'bytesHash', 'unreadReason'] as const).every((key) => oldFile?.[key] === newFile?.[key])
 }
