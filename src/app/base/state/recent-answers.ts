@@ -34,9 +34,9 @@ export function clearRecentAnswerLog(): void {
 }
 
 /** Whether the answer is part of the current config, which means that it was not undone. */
-export function isAnswerInEffect(answer: RecentAnswer, { config, undoStack }: WizardState): boolean {
+export function isAnswerInEffect(answer: RecentAnswer, { config, history }: WizardState): boolean {
   const configAfterAnswer = answer.stateAfter.config
-  return config === configAfterAnswer || undoStack.includes(configAfterAnswer)
+  return config === configAfterAnswer || history.canReturnTo(configAfterAnswer)
 }
 
 /** Returns the latest answer to one of these controls; null if there is none, or if it was undone. */
