@@ -62,8 +62,6 @@ export interface Installation extends Release, WithSingleValues, WithTeam {
   readonly upgrade?: boolean
   /** Default: `production` if the control plane or etcd has several replicas, otherwise `development`. */
   readonly purpose?: 'development' | 'staging' | 'production'
-  /** The former name of `purpose`. */
-  readonly intent?: 'development' | 'staging' | 'production'
   readonly platform?:
     | 'eks'
     | 'gke'
