@@ -3,7 +3,6 @@ import { tryRun } from '../try-run.fixture.ts'
 
 const toWindows1252 = (text: string) => Buffer.from(text, 'latin1')
 const toUnmarkedUtf16 = (text: string) => Buffer.from(text, 'utf16le')
-const encrypt = (text: string) => Buffer.from(`\0GITCRYPT\0${btoa(text)}`)
 
 const textEncodings = [
   { encoding: 'Windows-1252', encode: toWindows1252 },
@@ -36,59 +35,79 @@ const lint = (files: Files) => tryRun(['lint', 'b'], toFolder('b', files))
 const plan = (before: Files, after: Files) =>
   tryRun(['plan', '--from', 'a', '--to', 'b'], { ...toFolder('a', before), ...toFolder('b', after) })
 
-describe.each([...textEncodings, { encoding: 'git-crypt', encode: encrypt }])(
-  'in $encoding,',
-  ({ encode }) => {
-    test.each([
-      { name: 'shop.yaml', text: release, others: {} },
-      { name: 'prod.yaml', text: values, others: {} },
-      {
-        name: 'shop/values.yaml',
-        text: `vcluster: {${values.trim()}}`,
-        others: { 'shop/Chart.yaml': wrapperChart },
-      },
-    ])(
-      'lint names $name in a folder, and plan does not take it for removed',
-      async ({ name, text, others }) => {
-        const after = { ...others, [name]: encode(text) }
-        const namesFile = new RegExp(`b/${name}:.*[Ss]ave it as UTF-8`)
-        expect((await lint(after)).out).toMatch(namesFile)
-        const { code, out } = await plan({ ...others, [name]: text }, after)
-        expect(out).toMatch(namesFile)
-        expect(out).not.toContain('Removed')
-        expect(code).toBe(1)
-      },
-    )
-
-    test('plan fails if only an unreadable character changes, and passes if nothing does', async () => {
-      const before = { 'shop.yaml': encode(release) }
-      expect((await plan(before, { 'shop.yaml': encode(release.replace('ü', 'ö')) })).code).toBe(1)
-      expect((await plan(before, before)).code).toBe(0)
-    })
+const binaryEncodings = [
+  { encoding: 'git-crypt', encode: (text: string) => Buffer.from(`\0GITCRYPT\0${btoa(text)}`) },
+  {
+    encoding: 'a cipher without zeros',
+    encode: (text: string) => toWindows1252(`\u0001\u00ff${btoa(text)}`),
   },
-)
+]
 
-describe.each(textEncodings)('in $encoding,', ({ encode }) => {
+const script = '# Müller\nhelm install shop vcluster --repo https://charts.loft.sh --version 0.36.1 -n shop\n'
+const terraformModule = `variable "owner" {}
+resource "helm_release" "shop" {
+  name       = "shop"
+  repository = "https://charts.loft.sh"
+  chart      = "vcluster"
+  set = [{ name = "controlPlane.service.annotations.owner", value = var.owner }]
+}
+`
+
+describe.each([...textEncodings, ...binaryEncodings])('in $encoding,', ({ encode }) => {
   test.each([
-    { line: 'lint v.yaml --fix --write', code: 1 },
-    { line: 'lint v.yaml --skip-other-files', code: 1 },
-    { line: 'render -f v.yaml', code: 1 },
-    { line: 'render --set-file experimental.deploy.vcluster.manifests=v.yaml', code: 2 },
-    { line: 'render -f shop/values-prod.yaml', code: 2 },
-  ])('$line names the cause and the cure', async ({ line, code }) => {
+    { name: 'shop.yaml', text: release, others: {} },
+    { name: 'prod.yaml', text: values, others: {} },
+    {
+      name: 'shop/values.yaml',
+      text: `vcluster: {${values.trim()}}`,
+      others: { 'shop/Chart.yaml': wrapperChart },
+    },
+    { name: 'scripts/deploy', text: script, others: {} },
+    { name: 'terraform.tfvars', text: 'owner = "Müller"\n', others: { 'main.tf': terraformModule } },
+  ])(
+    'lint names $name in a folder, and plan does not take it for removed',
+    async ({ name, text, others }) => {
+      const after = { ...others, [name]: encode(text) }
+      const namesFile = new RegExp(`b/${name}:.*[Ss]ave it as UTF-8`)
+      expect((await lint(after)).out).toMatch(namesFile)
+      const { code, out } = await plan({ ...others, [name]: text }, after)
+      expect(out).toMatch(namesFile)
+      expect(out).not.toContain('Removed')
+      expect(code).toBe(1)
+    },
+  )
+
+  test('plan fails if only an unreadable character changes, and passes if nothing does', async () => {
+    const before = { 'shop.yaml': encode(release) }
+    expect((await plan(before, { 'shop.yaml': encode(release.replace('ü', 'ö')) })).code).toBe(1)
+    expect((await plan(before, before)).code).toBe(0)
+  })
+
+  test.each([
+    { line: 'lint v.yaml --fix --write', file: 'v.yaml', code: 1 },
+    { line: 'lint v.yaml --skip-other-files', file: 'v.yaml', code: 1 },
+    { line: 'render -f v.yaml', file: 'v.yaml', code: 1 },
+    { line: 'render --set-file experimental.deploy.vcluster.manifests=v.yaml', file: 'v.yaml', code: 2 },
+    { line: 'render -f shop/values-prod.yaml', file: 'shop/values.yaml', code: 2 },
+    { line: 'lint plain.yaml --config team.yaml', file: 'team.yaml', code: 2 },
+  ])('$line fails, and names $file with the cure', async ({ line, file, code }) => {
     const result = await tryRun(line.split(' '), {
       'v.yaml': encode(values),
+      'plain.yaml': values,
+      'team.yaml': encode('accept: [{rule: version-eol, reason: Müller}]\n'),
       'shop/Chart.yaml': wrapperChart,
       'shop/values.yaml': encode(`vcluster: {${values.trim()}}`),
       'shop/values-prod.yaml': 'vcluster: {telemetry: {enabled: false}}',
     })
-    expect(result.out + result.err).toMatch(/(?:v|values)\.yaml.*not in UTF-8.*Save it as UTF-8/)
+    expect(result.out + result.err).toMatch(new RegExp(`${file}.*Save it as UTF-8`))
     expect(result.code).toBe(code)
   })
+})
 
+describe.each(textEncodings)('in $encoding,', ({ encode }) => {
   test('a log and the output of kubectl are read', async () => {
     const prompt = 'PS C:\\Users\\Müller> '
-    const log = `${prompt}helm install\nError: INSTALLATION FAILED: cannot re-use a name that is still in use\n`
+    const log = `${prompt}helm install\n\u001b[31mError: INSTALLATION FAILED: cannot re-use a name that is still in use\n`
     const nodes = `${prompt}kubectl get nodes\nNAME   STATUS   ROLES    AGE   VERSION\nn1     Ready    <none>   12d   v1.34.1\n`
     const read = async (command: string, text: string) =>
       JSON.parse((await tryRun([command, '-', '-o', 'json'], { '-': encode(text) })).out) as unknown
@@ -96,18 +115,13 @@ describe.each(textEncodings)('in $encoding,', ({ encode }) => {
     expect(await read('cluster', nodes)).toMatchObject({ nodes: [{ name: 'n1' }] })
   })
 
-  test('a team file applies unless a setting has lost characters', async () => {
-    const lintWith = (team: string) =>
-      tryRun(['lint', 'v.yaml', '--config', 'team.yaml'], { 'v.yaml': values, 'team.yaml': encode(team) })
-    expect(
-      (
-        await lintWith(
-          '# Müller\ncluster: {purpose: production}\nseverities: {store-sqlite-production: error}\n',
-        )
-      ).code,
-    ).toBe(1)
-    const { code, err } = await lintWith('accept: [{rule: version-eol, reason: Müller}]\n')
-    expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining('Save it as UTF-8') })
+  test('a team file applies if only its comments lose characters', async () => {
+    const team = '# Müller\ncluster: {purpose: production}\nseverities: {store-sqlite-production: error}\n'
+    const { out } = await tryRun(['lint', 'v.yaml', '--config', 'team.yaml'], {
+      'v.yaml': values,
+      'team.yaml': encode(team),
+    })
+    expect(out).toContain('error store-sqlite-production')
   })
 
   test('files about something else, and programs, are not named', async () => {
