@@ -137,13 +137,14 @@ describe.each(textEncodings)('in $encoding,', ({ encode }) => {
   })
 })
 
-test('a file that several clusters share is named once', async () => {
+test('an unreadable base is named once, and plan does not pass a change to its overlays', async () => {
   const overlay = (name: string) => `namespace: ${name}\nresources: [../base]\n`
-  const { out } = await lint({
+  const files = {
     'base/kustomization.yaml': 'resources: [release.yaml]\n',
     'base/release.yaml': toWindows1252(release),
     'a/kustomization.yaml': overlay('a'),
     'b/kustomization.yaml': overlay('b'),
-  })
-  expect(out.match(/not in UTF-8/g)).toHaveLength(1)
+  }
+  expect((await lint(files)).out.match(/not in UTF-8/g)).toHaveLength(1)
+  expect((await plan(files, { ...files, 'a/kustomization.yaml': overlay('moved') })).code).toBe(1)
 })
