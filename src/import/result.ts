@@ -4,6 +4,7 @@ import type { PasteProblem } from '../core/text/paste/paste-repair.ts'
 import { describeUnknownEncoding } from '../core/text/values/decode-file.ts'
 import type { SourceDocument } from '../core/text/values/documents.ts'
 import type { LocatedSpan } from '../core/text/values/locate.ts'
+import { indexTextPositions } from '../core/text/values/positions.ts'
 import type { ScalarSpellingFinder } from '../core/text/values/scalar-spelling.ts'
 import { createYamlError } from '../core/text/values/yaml.ts'
 import type { InstallerId } from '../core/tool-names.ts'
@@ -284,9 +285,10 @@ export function createImportFailure(
 
 /** Points to the first lost character in the text of a file whose encoding is `unknown`. */
 export function createEncodingFailure(text: string): ImportFailure {
-  const linesUpToLoss = text.slice(0, text.indexOf('\ufffd') + 1).split('\n')
-  const column = linesUpToLoss.at(-1)?.length || 1
-  return createImportFailure('unreadable', describeUnknownEncoding(), linesUpToLoss.length, column)
+  // UTF-16 without a mark may have lost only its zeros.
+  const offset = Math.max(0, text.indexOf('\ufffd'))
+  const { startLine, startColumn } = indexTextPositions(text).toSpan(offset, offset)
+  return createImportFailure('unreadable', describeUnknownEncoding(), startLine, startColumn)
 }
 
 export type ImportResult = ImportedRelease | ImportFailure

@@ -148,3 +148,13 @@ test('an unreadable base is named once, and plan does not pass a change to its o
   expect((await lint(files)).out.match(/not in UTF-8/g)).toHaveLength(1)
   expect((await plan(files, { ...files, 'a/kustomization.yaml': overlay('moved') })).code).toBe(1)
 })
+
+test.each([
+  { name: 'LF', lineEnd: '\n' },
+  { name: 'CRLF', lineEnd: '\r\n' },
+  { name: 'CR', lineEnd: '\r' },
+])('lint points to the first lost character in a file with $name', async ({ lineEnd }) => {
+  const text = `telemetry:\n  enabled: false\n# Müller\n${values}`.replaceAll('\n', lineEnd)
+  const { out } = await tryRun(['lint', 'v.yaml'], { 'v.yaml': toWindows1252(text) })
+  expect(out).toContain('v.yaml:3:4')
+})
