@@ -1,14 +1,16 @@
 import { expect, test } from 'vitest'
 import oldJobs from '../../core/chart/generators/backup-job-1.1.0.fixture.json' with { type: 'json' }
+import untaggedJobs from '../../core/chart/generators/backup-job-1.13.0.fixture.json' with { type: 'json' }
 import { buildBackupJobManifest, defaultBackupJob } from '../../core/chart/generators/backup-job.ts'
 import { readBackupJob } from '../../core/chart/generators/backup-settings.ts'
 import { isUneditedManifest } from '../../core/index.ts'
 import { tryRun } from '../try-run.fixture.ts'
 
 const today = buildBackupJobManifest({ ...defaultBackupJob, storage: 's3', bucket: 's3://ab' })
+const untagged = untaggedJobs.s3
 const oldLine = 'folder=${BUCKET:?}; folder=:s3:${folder#s3://}; folder=${folder%/}/{{ .Release.Namespace }}'
 /** As 1.2.0 to 1.4.0 wrote it. */
-const old = today.replace(/test -n "\$BUCKET".*\n.*/, () => oldLine)
+const old = untagged.replace(/test -n "\$BUCKET".*\n.*/, () => oldLine)
 const withVariable = (job: string): string => job.replace('s3://ab', () => '${URL}')
 
 const writeRelease = (job: string, metadata = ''): string => `apiVersion: helm.toolkit.fluxcd.io/v2
@@ -56,11 +58,11 @@ test.each([
 })
 
 test.each([
-  ['of 1.4.0', old, today],
-  ['with a variable of the user', withVariable(old), withVariable(today)],
-  ['with an edit', `${old}# ours\n`, `${today}# ours\n`],
+  ['of 1.4.0', old, untagged],
+  ['with a variable of the user', withVariable(old), withVariable(untagged)],
+  ['with an edit', `${old}# ours\n`, `${untagged}# ours\n`],
   ['of 1.1.0', oldJobs.s3, buildBackupJobManifest(readBackupJob(oldJobs.s3))],
-])("--fix writes today's script into a job %s", async (_, before, after) => {
+])('--fix repairs the script of a job %s', async (_, before, after) => {
   let written = ''
   const writeFile = async (_name: string, text: string) => void (written = text)
   await tryRun(['lint', 'r', '--fix', '--write'], writeRepository(writeRelease(before), variables), {

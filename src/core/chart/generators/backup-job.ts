@@ -248,6 +248,10 @@ function formatSavingContainer(job: BackupJob): string {
   resources: *resources`
 }
 
+/** Kubernetes publishes this ConfigMap in every namespace. It is optional, so that no backup depends on it. */
+export const hostCaEnvItem =
+  '- {name: HOST_CA, valueFrom: {configMapKeyRef: {name: kube-root-ca.crt, key: ca.crt, optional: true}}}'
+
 /** Lists the lines that continue the list `env`, followed by `envFrom`. */
 function listS3EnvironmentLines(job: BackupJob): readonly string[] {
   return [
@@ -258,6 +262,7 @@ function listS3EnvironmentLines(job: BackupJob): readonly string[] {
     '- {name: RCLONE_S3_ENV_AUTH, value: "true"}',
     '- {name: RCLONE_S3_NO_CHECK_BUCKET, value: "true"}',
     '- {name: RCLONE_CONFIG, value: /dev/null}',
+    hostCaEnvItem,
     // The upload never uses the role of the node.
     '- {name: AWS_EC2_METADATA_DISABLED, value: "true"}',
     // It uses the same proxy as the control plane.

@@ -6,6 +6,7 @@
 //   NAME      the name of the release
 //   KEEP      the number of backups to keep
 //   BUCKET    the destination in S3, such as `s3://backups/etcd`
+//   HOST_CA   the CA certificate of the host cluster; unset if its ConfigMap is missing
 //
 // The scripts become part of the Helm values, and the chart renders them as a template. So Helm fills in
 // `{{ .Release.Namespace }}`.
@@ -118,22 +119,43 @@ const verifyUploadScript = joinLines(
   `  ${listNamesAndSizes} | grep -qx "${expectedNameAndSize}" || { ${reportMismatch}; exit 1; }`,
   `  ${warnAndExitSuccessfully}`,
   'fi',
-  `cmp snapshot copy || { ${reportMismatch}; rclone deletefile "$folder/$new"; exit 1; }`,
+  `cmp snapshot copy || { ${reportMismatch}; remove "$folder/$new"; exit 1; }`,
 )
+
+/**
+ * Two host clusters may use the same folder. So each backup gets a "host tag": the empty object
+ * `FILE.host-ID`, where ID is a hash of the host's CA. This script writes the tag, and defines the functions
+ * `untag`, `remove` and `prunable`.
+ */
+export const hostTagScript = joinLines(
+  'tag=host-$(printf %s "$HOST_CA" | sha256sum | head -c 12); : > empty',
+  // The tag precedes the upload, so that another host never sees the backup without it. All hosts without a
+  // CA would have the same ID, so they neither tag nor prune.
+  `test -n "$HOST_CA" && rclone copyto empty "$folder/$new.$tag" ${ignoreEtagFlags} \\`,
+  `  ${noHeadRequestFlags} || echo "Warning: the backup gets no host tag." >&2`,
+  // This fails silently, because older backups have no tag, and a leftover tag is harmless.
+  'untag() { rclone deletefile "$1.$tag" 2>/dev/null || :; }',
+  'remove() { rclone deletefile "$1" && untag "$1"; }',
+  // Lists the files without another host's tag. A failed listing may lack tags, so none of it is printed.
+  'prunable() {',
+  '  test -n "$HOST_CA" && rclone lsf "$folder/" > files &&',
+  // The dash matches no backup. Versions of BusyBox disagree about an empty file of patterns.
+  '  { echo -; sed -n "/[.]$tag$/d; s/[.]host-[^.]*$//p" files; } > others && grep -vxFf others files',
+  '}',
+)
+
+export const untagAfterFailedUpload = ' || { untag "$folder/$new"; exit 1; }'
 
 const buildSaveInS3Script = (fileSuffix: string) =>
   joinLines(
     buildCommonDefinitions(fileSuffix),
     s3FolderScript,
     'cd /scratch',
+    hostTagScript,
     `rclone copyto snapshot "$folder/$new" ${ignoreEtagFlags} \\`,
-    `  ${noHeadRequestFlags} ${singlePartFlags}`,
+    `  ${noHeadRequestFlags} ${singlePartFlags}${untagAfterFailedUpload}`,
     verifyUploadScript,
-    buildPruneScript({
-      fileSuffix,
-      listCommand: 'rclone lsf "$folder/"',
-      removeCommand: 'rclone deletefile "$folder/$old"',
-    }),
+    buildPruneScript({ fileSuffix, listCommand: 'prunable', removeCommand: 'remove "$folder/$old"' }),
   )
 
 /** Neither script deletes old backups before it has verified the saved copy. */

@@ -20,6 +20,7 @@ import {
 } from './backup-job.ts'
 import { formatFlowValue } from '../../text/values/patch/format-value.ts'
 import { hasBackupLabels, setBackupLabels } from './backup-labels.ts'
+import { hasHostTags, removeHostTags } from './old-s3-script.ts'
 
 // Reads and edits the settings of the backup CronJob in the text of its manifest. The user may have
 // changed that text by hand, so each edit touches only the lines that it must.
@@ -238,6 +239,13 @@ export function adaptBackupStore(manifest: string, store: BackupJob['store']): s
     const isUsable = job[name] !== '' && backupSettingPatterns[name].test(job[name])
     if (!isUsable) job[name] = defaultBackupJob[name]
   }
+  const newManifest = regenerateBackupJob(manifest, job)
+  // An older job stays without tags, so that switching back gives the text that is deployed.
+  return hasHostTags(manifest) ? newManifest : removeHostTags(newManifest)
+}
+
+/** Builds today's job with these settings, and with the labels, affinity and scratch space of `manifest`. */
+export function regenerateBackupJob(manifest: string, job: BackupJob): string {
   const labelledManifest = setBackupLabels(buildBackupJobManifest(job), {
     shouldInherit: hasBackupLabels(manifest),
   })

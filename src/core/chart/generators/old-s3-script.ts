@@ -1,4 +1,5 @@
-import { s3FolderScript } from './backup-scripts.ts'
+import { hostCaEnvItem } from './backup-job.ts'
+import { hostTagScript, s3FolderScript, untagAfterFailedUpload } from './backup-scripts.ts'
 
 // Recognises and repairs one faulty line in the script of old backup jobs. The line computes the S3 folder
 // for the upload. Versions 1.1.0 to 1.4.0 of the wizard wrote it with `${…}`. Flux's postBuild and
@@ -9,6 +10,8 @@ import { s3FolderScript } from './backup-scripts.ts'
 // - The "faulty" line is what the old versions wrote.
 // - A "substituted" line is the faulty line after Flux or Terraform has replaced each `${…}`.
 // - `s3FolderScript` is what the wizard writes today.
+//
+// Up to version 1.13.0, the script also wrote no host tags.
 
 const namespaceSuffix = '/{{ .Release.Namespace }}'
 
@@ -76,8 +79,10 @@ function replaceFolderLines(
   })
 }
 
+export const hasHostTags = (manifest: string): boolean => manifest.includes('HOST_CA')
+
 // To see whether the user has edited an old job, the wizard compares that job with a newly generated job. The
-// two functions below prepare this comparison, so that both jobs have the faulty line.
+// functions below prepare this comparison, so that both jobs have the same script.
 
 /**
  * Prepares the user's job: it turns a substituted line back into the faulty line. It does so only if Flux has
@@ -90,13 +95,27 @@ export function undoFluxSubstitutionInS3Script(manifest: string): string {
 
 const folderIndentPattern = /^ *(?=folder=)/m
 
+const findScriptIndent = (manifest: string): string => folderIndentPattern.exec(manifest)?.[0] ?? ''
+
+/** Turns a newly generated job into that of version 1.13.0. A job for a volume stays as it is. */
+export function removeHostTags(manifest: string): string {
+  const lineStart = `\n${findScriptIndent(manifest)}`
+  return manifest
+    .replace(`\n${hostTagScript}`.replaceAll('\n', lineStart), '')
+    .replace(untagAfterFailedUpload, '')
+    .replaceAll('remove "$folder', 'rclone deletefile "$folder')
+    .replace('$(prunable)', '$(rclone lsf "$folder/")')
+    .split('\n')
+    .filter((line) => line.trim() !== hostCaEnvItem)
+    .join('\n')
+}
+
 /**
  * Prepares the newly generated job: it replaces today's script with the faulty line. The result is the job
  * that the old versions wrote, except for version 1.1.0, whose job has further differences.
  */
 export function revertToFaultyS3Script(manifest: string): string {
-  const [indent = ''] = folderIndentPattern.exec(manifest) ?? []
-  const indentedScript = s3FolderScript.replaceAll('\n', `\n${indent}`)
+  const indentedScript = s3FolderScript.replaceAll('\n', `\n${findScriptIndent(manifest)}`)
   // With a callback, `replace` gives no special meaning to the dollar signs in the line.
-  return manifest.replace(indentedScript, () => faultyLine)
+  return removeHostTags(manifest).replace(indentedScript, () => faultyLine)
 }

@@ -28,7 +28,7 @@ import {
   adaptBackupUser,
 } from './backup-settings.ts'
 import { disruptionBudgetComponents, buildDisruptionBudgetManifest } from './disruption-budget.ts'
-import { undoFluxSubstitutionInS3Script, revertToFaultyS3Script } from './old-s3-script.ts'
+import { removeHostTags, undoFluxSubstitutionInS3Script, revertToFaultyS3Script } from './old-s3-script.ts'
 import { isEtcdSizeServiceMonitor, buildEtcdSizeServiceMonitor } from './size-monitor.ts'
 import { setBackupLabels } from './backup-labels.ts'
 
@@ -86,8 +86,8 @@ function isUneditedBackupJob(manifest: string): boolean {
     })
   }
   const currentManifest = buildBackupJobManifest(job)
-  if (repairBackupImageTag(manifest) === currentManifest) return true
-  // The jobs of versions 1.2.0 to 1.4.0 differ from the current one only in a line of the S3 script.
+  if ([currentManifest, removeHostTags(currentManifest)].includes(repairBackupImageTag(manifest))) return true
+  // The jobs of versions 1.2.0 to 1.4.0 differ from that of 1.13.0 only in a line of the S3 script.
   return manifest === revertToFaultyS3Script(currentManifest)
 }
 
