@@ -90,7 +90,7 @@ test('Install warns about a shared bucket URL, outside its folds', async () => {
   const { user, step } = await open()
   await user.click(answer('S3', 'Scheduled backups'))
   await step(/^Install/)
-  expect((await screen.findByText(/delete each other's backups/)).closest('details')).toBeNull()
+  expect((await screen.findByText(/delete or overwrite each other's backups/)).closest('details')).toBeNull()
 })
 
 test('a backup job that cannot work can only be turned off, and the control says why', async () => {

@@ -71,6 +71,18 @@ test.each([
   expect(written).toBe(writeRelease(after))
 })
 
+test.each(['\n', '\r\n'])(
+  'a job without host tags gets a note that --fix leaves; lines end in %j',
+  async (end) => {
+    const files = { 'shop.yaml': writeRelease(untagged).replaceAll('\n', end) }
+    let written = ''
+    const writeFile = async (_name: string, text: string) => void (written = text)
+    const { out } = await tryRun(['lint', 'shop.yaml', '--all', '--fix', '--write'], files, { writeFile })
+    expect(out).toContain('info backup-job-untagged')
+    expect(written).not.toContain('HOST_CA')
+  },
+)
+
 test('an old job is ours, unless Flux has written values into it', () => {
   const substitute = (value: string): string => old.replaceAll(/\$\{[^}]*\}/g, value)
   expect([old, substitute(''), substitute('hunter2')].map(isUneditedManifest)).toEqual([true, true, false])

@@ -21,6 +21,7 @@ export const ruleIds = [
   'audit-log-unwritable',
   'audit-policy-missing',
   'backup-job-broken',
+  'backup-job-untagged',
   'backup-login-missing',
   'basic-sync-off',
   'binaries-volume',

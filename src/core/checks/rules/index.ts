@@ -11,7 +11,7 @@ import { certificateRules } from './access/certificate.ts'
 import { claimSizeRules } from './persistence/claims.ts'
 import { cloudDiskRules } from './persistence/cloud-disks.ts'
 import { alertsOutdatedRule, alertsWithoutCertificatesRule } from './high-availability/alerts.ts'
-import { backupJobBrokenRule } from './persistence/backup-job.ts'
+import { backupJobBrokenRule, backupJobUntaggedRule } from './persistence/backup-job.ts'
 import { backupLoginRule } from './persistence/backup-login.ts'
 import { cloudEgressRules } from './isolation/cloud-egress.ts'
 import { componentFlagRules } from './distro/component-flags.ts'
@@ -243,6 +243,7 @@ export const rules: readonly Rule[] = [
   ...networkPolicyRules,
   ...unreachableRules,
   backupJobBrokenRule,
+  backupJobUntaggedRule,
   backupLoginRule,
   alertsOutdatedRule,
   alertsWithoutCertificatesRule,

@@ -16,14 +16,17 @@ import {
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { explainInvalidCron } from '../../../text/formats/cron.ts'
 import { read } from '../../../text/values/tree.ts'
+import { splitManifestTexts } from '../../../text/values/manifest-text.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { listImagePrograms } from '../../../chart/facts/image-programs.ts'
 import { buildManifestReplacementEdit, fix } from '../../engine/fixes.ts'
 import { isBackupJobWithTrialRestore, isUneditedManifest } from '../../../chart/generators/unedited.ts'
 import {
+  hasHostTags,
   isFaultyS3ScriptLine,
   isSubstitutedS3ScriptLine,
+  removeHostTags,
   revertToFaultyS3Script,
   repairS3Script,
 } from '../../../chart/generators/old-s3-script.ts'
@@ -31,13 +34,15 @@ import {
   isBackupJob,
   findCustomSnapshotImage,
   adaptBackupScratchSpace,
+  readBackupJob,
+  regenerateBackupJob,
 } from '../../../chart/generators/backup-settings.ts'
 import { checkExecPermission, checkJobFitsStore } from './backup-job-store.ts'
 import { hasOptionalFluxVariables, mayFluxSubstituteJob } from './flux-substitution.ts'
 import { hasBackupLabels, setBackupLabels } from '../../../chart/generators/backup-labels.ts'
 
-// The wizard can add a CronJob that backs up the store to the host manifests. This rule checks that such a
-// job will work. It also finds the known faults of jobs that older versions of the wizard wrote.
+// The wizard can add a CronJob that backs up the store to the host manifests. These rules check that such a
+// job will work. They also find the known faults of jobs that older versions of the wizard wrote.
 
 /** The backup job in the user's values. */
 interface ConfiguredJob {
@@ -78,6 +83,41 @@ export const backupJobBrokenRule: Rule = {
       { chart: '0.24', ...backupJobExample({ store: 'sqlite' }, { hasDeployedEtcd: false }) },
     ],
   },
+}
+
+export const backupJobUntaggedRule: Rule = {
+  id: 'backup-job-untagged',
+  severity: 'info',
+  title: 'Backups have no host tag',
+  why: 'The current backup job tags each backup in S3 with its host cluster, and keeps backups with the tag of another. Older jobs ignore these tags, so update the job on every host cluster that uses the bucket URL. The update restarts the control plane.',
+  docs: ['https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/'],
+  check: checkHostTags,
+  examples: {
+    bad: [backupJobExample({ storage: 's3', bucket: 's3://backups' }, { editManifest: removeHostTags })],
+    good: [
+      backupJobExample({ storage: 's3', bucket: 's3://backups' }),
+      backupJobExample({}),
+      backupJobExample(
+        { storage: 's3', bucket: 's3://backups' },
+        { editManifest: (manifest) => `${removeHostTags(manifest)}# edited\n` },
+      ),
+    ],
+  },
+}
+
+function checkHostTags({ values }: RuleContext): readonly RawFinding[] {
+  const manifest = splitManifestTexts(read.string(values, manifestsPath)).find(isBackupJob)
+  if (!manifest || hasHostTags(manifest)) return []
+  const settings = readBackupJob(manifest)
+  if (settings.storage !== 's3' || !isUneditedManifest(manifest)) return []
+  const edit = buildManifestReplacementEdit(values, manifest, regenerateBackupJob(manifest, settings))
+  return [
+    {
+      paths: [manifestsPath],
+      message: t`If another host cluster uses the same name, namespace and bucket URL, this job deletes its backups too. Update the job, which restarts the control plane.`,
+      fix: fix.toConfirm(t`Update the backup job`, edit),
+    },
+  ]
 }
 
 function checkBackupJob(context: RuleContext): readonly RawFinding[] {

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest'
+import { runbookCase } from '../../operate/runbook/runbook-case.fixture.ts'
+import released from '../chart/generators/backup-job-1.13.0.fixture.json' with { type: 'json' }
+import { type BackupJob, buildBackupJobManifest, defaultBackupJob } from '../chart/generators/backup-job.ts'
+import { setBackupLabels } from '../chart/generators/backup-labels.ts'
+import {
+  adaptBackupScratchSpace,
+  adaptBackupUser,
+  setBackupAffinity,
+  setBackupSetting,
+} from '../chart/generators/backup-settings.ts'
+import { isUneditedManifest } from '../chart/generators/unedited.ts'
+
+const s3: BackupJob = { ...defaultBackupJob, storage: 's3', bucket: 's3://ab' }
+
+async function findNote(manifestsTemplate: string) {
+  const overrides = { experimental: { deploy: { host: { manifestsTemplate } } } }
+  const { view } = await runbookCase('0.36', { overrides })
+  return view.findings.find(({ rule }) => rule === 'backup-job-untagged')
+}
+
+/** Makes each kind of change that the form can make to a job. */
+function customize(manifest: string): string {
+  const withSettings = setBackupSetting(setBackupSetting(manifest, 'keep', '3'), 'secret', 'keys')
+  const withLabels = setBackupLabels(withSettings, { shouldInherit: true })
+  const withAffinity = setBackupAffinity(withLabels, { shouldFollowStore: true })
+  return adaptBackupScratchSpace(adaptBackupUser(withAffinity, { isOpenShift: true }), 'gke')
+}
+
+test.each<[string, string, BackupJob['store']]>([
+  ['1.13.0 for etcd', released.s3, 'deployed-etcd'],
+  ['1.13.0 for SQLite', released.sqliteS3, 'sqlite'],
+  ['1.7.0', released.sqliteS3.replace(/\{\{ \.Chart\.Version.*/, '{{ .Chart.Version }}'), 'sqlite'],
+])('the S3 job of %s is still ours, and its fix keeps the settings', async (_, manifest, store) => {
+  const [old, current] = [customize(manifest), customize(buildBackupJobManifest({ ...s3, store }))]
+  expect([old, current].map(isUneditedManifest)).toEqual([true, true])
+  expect(await findNote(old)).toMatchObject({
+    severity: 'info',
+    fix: { kind: 'confirm', patch: { edits: [{ value: current }] } },
+  })
+})
+
+test('the job for a volume is that of 1.13.0', () =>
+  expect(buildBackupJobManifest(defaultBackupJob)).toBe(released.volume))
