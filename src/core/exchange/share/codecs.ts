@@ -4,6 +4,7 @@ import { type Json, isObject, type JsonObject, type Path, parseJson } from '../.
 import { crc24, fromBase64url, inflate, toBase64url } from './bytes.ts'
 import dictionaryLines from './dictionary-2.json'
 import knownTextLines from './passages-5.json'
+import hostTagLines from './passages-6.json'
 import { type KnownTextShortener, createKnownTextShortener } from './passages.ts'
 
 // Encodes the content of a shared link as the URL fragment `VERSION.PAYLOAD`, and decodes it. VERSION is the
@@ -83,7 +84,6 @@ const dictionary = strToU8(dictionaryLines.join(''))
 const checksumByteCount = 3
 
 const noShortening: KnownTextShortener = { shorten: (json) => json, expand: (text) => text }
-let cachedTextShortener: KnownTextShortener | undefined
 
 /** Raw deflate of the JSON, in base64url. Used by the first links; no longer written. */
 const codec1: LinkCodec = {
@@ -106,10 +106,20 @@ const codec3 = createListCodec({ version: '3', lastKey: 'n' })
  */
 const codec4 = createListCodec({ version: '4', lastKey: 'x' })
 /** Adds which values are not secrets, and shortens known texts: long texts that the wizard itself writes. */
-const codec5 = createListCodec({ version: '5', lastKey: 's', getTextShortener: getKnownTextShortener })
+const codec5 = createListCodec({
+  version: '5',
+  lastKey: 's',
+  getTextShortener: shortenLazily(knownTextLines),
+})
+/** Also knows the lines with which the backup job tags its backups in S3. */
+const codec6 = createListCodec({
+  version: '6',
+  lastKey: 's',
+  getTextShortener: shortenLazily([...knownTextLines, ...hostTagLines]),
+})
 
 /** All codecs ever used for links. Never remove one. */
-export const linkCodecs: readonly LinkCodec[] = [codec5, codec4, codec3, codec2, codec1]
+export const linkCodecs: readonly LinkCodec[] = [codec6, codec5, codec4, codec3, codec2, codec1]
 
 /**
  * Returns the fragment of a new link. It uses the oldest suitable codec, so that an older wizard can open the
@@ -119,9 +129,11 @@ export function writeFragment(content: LinkContent): string {
   const encode = (codec: LinkCodec): string => `${codec.version}.${codec.write(content)}`
   const oldestCodec = chooseOldestCodec(content)
   const compatibleFragment = encode(oldestCodec)
-  if (oldestCodec === codec5 || compatibleFragment.length <= maxChatLinkLength) return compatibleFragment
-  // An older wizard cannot open codec 5, so it is used only if it halves the length.
-  const shortFragment = encode(codec5)
+  if (compatibleFragment.length <= maxChatLinkLength) return compatibleFragment
+  const [fragment5, fragment6] = [encode(codec5), encode(codec6)]
+  const shortFragment = fragment6.length < fragment5.length ? fragment6 : fragment5
+  if (oldestCodec === codec5) return shortFragment
+  // An older wizard cannot open these codecs, so they are used only if they halve the length.
   return shortFragment.length < compatibleFragment.length / 2 ? shortFragment : compatibleFragment
 }
 
@@ -135,12 +147,13 @@ function chooseOldestCodec(content: LinkContent): LinkCodec {
 }
 
 /**
- * Returns the shortener that replaces known texts with references to `knownTextLines`, a frozen copy from
- * wizard 1.3.0. A line that has changed since is stored in full, so the link is longer but still correct.
+ * Returns a getter for the shortener that replaces known texts with references to `frozenLines`, a copy of
+ * what the wizard wrote when the codec was added. A line that has changed since is stored in full, so the
+ * link is longer but still correct.
  */
-function getKnownTextShortener(): KnownTextShortener {
-  cachedTextShortener ??= createKnownTextShortener(knownTextLines.join(''))
-  return cachedTextShortener
+function shortenLazily(frozenLines: readonly string[]): () => KnownTextShortener {
+  let shortener: KnownTextShortener | undefined
+  return () => (shortener ??= createKnownTextShortener(frozenLines.join('')))
 }
 
 /**

@@ -8,6 +8,7 @@ import { linkCodecs } from './codecs.ts'
 import pieces from './dictionary-2.json'
 import { decodeLink } from './index.ts'
 import passages from './passages-5.json'
+import hostTagPassages from './passages-6.json'
 
 interface Line {
   readonly id: string
@@ -26,6 +27,7 @@ const linesOf = (codec: string): readonly string[] =>
  * meaning never change.
  */
 const frozen = [
+  { codec: '6', lines: 20, hash: '86b71c1cb6050dbeba9e42c73e5fb0a5bbbf589fd091fc1d59816edbbdace385' },
   { codec: '5', lines: 18, hash: 'dccbfef9f41a02db8ca85eeab825747edb1350dfe2514dfeb2fe9dff0264da0f' },
   { codec: '4', lines: 17, hash: 'fc4b45783ce1c6b0bd791a1ae1a278ec6fa884f4e7c31600939d00a160844a14' },
   { codec: '3', lines: 34, hash: '79d7ccd43fdfb823ad80fd5b6f48c27d9eb0dd8c9edf625dfb4b8dab889d85f2' },
@@ -38,6 +40,11 @@ test('the dictionary of codec 2 never changes', () =>
 
 test('the passages of codec 5 never change', () =>
   expect(sha256(passages.join(''))).toBe('311f29fbdb70b49dba9c4cdf70e5310222b642d4a364b0d69f6d4c4c50daf5b4'))
+
+test('the passages of codec 6 never change', () =>
+  expect(sha256(hostTagPassages.join(''))).toBe(
+    '972ba3553aebb0c5f8a964627116ed6c6bc738a0c8ae4ecbdfd64482e0a0f35c',
+  ))
 
 test('every codec has recorded links', () =>
   expect(linkCodecs.map(({ version }) => version)).toEqual(frozen.map(({ codec }) => codec)))

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
 import { separatePossibleSecrets } from '../../../core/cluster/secrets/safe-values/possible-secrets.ts'
+import { encodeLink } from '../../../core/exchange/share/index.ts'
 import {
   applyPatch,
   type Config,
+  defaultConfig,
   isBackupJob,
   type Json,
   listHostManifestTexts,
@@ -36,6 +38,14 @@ const editFile = (config: Config, path: string, value: Json) =>
 const small = clicked(firstVisit(), 'preset: try-out')
 const withSqlite = addS3Job(small)
 const withEtcd = addS3Job(firstVisit())
+
+test.each([false, true])('a link with the S3 job stays short; with comments: %s', (withComments) => {
+  const measure = (config: Config) =>
+    encodeLink({ ...config, text: viewOf(config).valuesYaml }, defaultConfig, {}, { withComments }).fragment
+      .length
+  expect(measure(withEtcd)).toBeLessThan(400)
+  expect(measure(withSqlite)).toBeLessThan(1400)
+})
 
 test.each([
   ['store: sqlite'],
