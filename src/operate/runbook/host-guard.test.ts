@@ -70,7 +70,8 @@ test('no other chapter asks for the context, and neither do commands that name t
 })
 
 test('a release whose installation has created only a Service can be removed', async () => {
-  const [, , uninstall = ''] = (await chaptersOf({})).chapter('remove').all
+  const uninstall =
+    (await chaptersOf({})).chapter('remove').all.find((text) => text.includes('helm uninstall')) ?? ''
   const onlyService = 'case "$1 ,$2," in config*) echo CONTEXT ;; *,svc,*) echo service/shop ;; esac'
   expect(scratchMachine({}, { kubectl: onlyService, helm: ':' }).run(uninstall).calls.at(-1)).toMatch(
     /^helm uninstall/,

@@ -6,6 +6,7 @@ import {
   installerSupportById,
 } from '../../core/exchange/installers/tools.ts'
 import { buildShellCommand } from '../../core/text/shell/command.ts'
+import { buildFailFastSubshell } from '../../core/text/shell/compose.ts'
 import { prependObjectsExistGuard, addKubeContextGuards } from './host-guard.ts'
 import {
   isEffectiveSettingTrue,
@@ -16,6 +17,11 @@ import {
   syncsNamespaces,
 } from './runbook-context.ts'
 import { buildWaitForNoPodsCommand, buildStopWorkloadCommands } from './stores/procedure.ts'
+import {
+  buildEraseVolumeScript,
+  buildListRetainedVolumesCommand,
+  buildRetainVolumesCommands,
+} from './stores/workload-volumes.ts'
 import {
   kubectl,
   type RunbookBlock,
@@ -30,29 +36,60 @@ import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
 // outlive it.
 
 export function buildRemoveSection(context: RunbookContext): RunbookSection {
-  const removalBlocks = [
+  const workloadVolumes = buildWorkloadVolumeBlocks(context)
+  const blocks = [
+    ...workloadVolumes.first,
     ...buildProtectStoreBlocks(context),
     ...buildUninstallBlocks(context),
     buildWaitForRemovalBlock(context),
     ...buildNamespaceCleanupBlocks(context),
     ...buildClaimCleanupBlocks(context),
+    ...workloadVolumes.last,
   ]
   // These guards stop a command if kubectl's context is not the one that the user has confirmed.
-  const guardedBlocks = addKubeContextGuards(context, removalBlocks)
-  return { id: 'remove', title: t`Remove`, blocks: [...buildTenantVolumeWarning(context), ...guardedBlocks] }
+  return { id: 'remove', title: t`Remove`, blocks: addKubeContextGuards(context, blocks) }
 }
 
 /**
- * Warns that the volumes of the tenants' pods are lost: the Service of the release owns their claims in the
- * host cluster, so Kubernetes deletes them together with it. With private nodes, there are no such claims.
+ * The Service of the release owns the claims of workloads in the host cluster, so Kubernetes deletes them
+ * together with it. With private nodes, there are no such claims.
  */
-function buildTenantVolumeWarning(context: RunbookContext): readonly RunbookBlock[] {
-  if (hasPrivateNodes(context.view.effectiveValues)) return []
-  return [
-    runbookBlock.warning(
+function buildWorkloadVolumeBlocks(
+  context: RunbookContext,
+): Record<'first' | 'last', readonly RunbookBlock[]> {
+  if (hasPrivateNodes(context.view.effectiveValues)) return { first: [], last: [] }
+  // A cluster that loses its store with each pod is meant to be thrown away.
+  if (context.dataVolume?.kind === 'emptyDir') {
+    const warning = runbookBlock.warning(
       t`The volumes of workloads are deleted as well. Back up the data that you need, or set the reclaim policy of these volumes to Retain.`,
-    ),
-  ]
+    )
+    return { first: [warning], last: [] }
+  }
+  return {
+    first: [
+      runbookBlock.introduction(
+        t`Without this step, the removal erases the volumes of workloads. Skip it only if you want that, or may not patch PersistentVolumes: then back up their data, or ask an administrator.`,
+      ),
+      runbookBlock.titledCommand(
+        t`Keep the volumes of workloads`,
+        buildFailFastSubshell(...buildRetainVolumesCommands(context)),
+        t`If you need the data, continue only when this succeeds.`,
+      ),
+    ],
+    last: [
+      runbookBlock.introduction(t`If you kept the volumes of workloads, list them:`),
+      runbookBlock.command(
+        buildListRetainedVolumesCommand(context),
+        t`Each costs money for its CAPACITY until you erase it. A volume that an earlier restore has kept is listed too.`,
+      ),
+      runbookBlock.introduction(t`Replace VOLUME with each Released volume that you no longer need:`),
+      runbookBlock.titledCommand(
+        t`Erase a kept volume`,
+        buildEraseVolumeScript(context),
+        t`The data is permanently deleted.`,
+      ),
+    ],
+  }
 }
 
 /**
@@ -71,7 +108,7 @@ function buildProtectStoreBlocks(context: RunbookContext): readonly RunbookBlock
   }
   return [
     runbookBlock.introduction(
-      t`First stop the control plane. Otherwise, it deletes synced Secrets, ConfigMaps, Services and claims from the backing store during the uninstall.`,
+      t`Stop the control plane. Otherwise, it deletes synced Secrets, ConfigMaps, Services and claims from the backing store during the uninstall.`,
     ),
     runbookBlock.titledCommand(
       t`Stop the control plane`,

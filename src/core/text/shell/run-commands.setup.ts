@@ -34,8 +34,11 @@ const stub = (program: string): string => `${program}() {
   printf '%s\\0' "$#" ${program} "$@" "$input" >&3
   case "${program} $*" in "$failing"*) return 1 ;; esac
   case "$*" in *'{.operation}'* | *'{.spec.volumeName}'* | *'deletionTimestamp}'* | *'{.spec.strategy.type}'* | *'application-set-refresh}'*) return ;; esac
+  case "$*" in *spec.nodeName!=*) return ;; esac
+  case "$*" in 'get pv '*'{.status.phase}'*) echo Released; return ;; esac
+  case "$*" in 'get pv '*kept-for=*) echo "\${3##*=}" >| kept-for ;; *'kept-for}'*) sed '' kept-for; return ;; esac
   case "$*" in 'get secret/'*-certs' --output=yaml'*) echo ca.key: a2V5; return ;; esac
-  case "$*" in 'get pvc '*'{.status.phase}') echo Bound; return ;; esac
+  case "$*" in 'get pvc '*'{.status.phase}'*) echo Bound; return ;; esac
   case "$*" in 'get persistentvolumes '*=NS:*) echo NS CLAIM; return ;; esac
   case "$*" in 'get job/'*'.type}'*) echo Complete; return ;; esac
   case "$*" in 'config current-context') echo CONTEXT; return ;; esac

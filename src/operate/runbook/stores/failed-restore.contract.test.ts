@@ -130,7 +130,10 @@ test('a volume keeps Retain while its claim is being deleted', async () => {
   const { all } = (await chaptersOf({})).restore
   const machine = scratchMachine(
     {},
-    { kubectl: 'case $* in *deletionTime*) echo "$DELETED" ;; *) echo Bound ;; esac' },
+    {
+      kubectl:
+        'case $* in *deletionTime*) echo "$DELETED" ;; *kept-for}*) echo team-x-shop ;; *) echo Bound ;; esac',
+    },
   )
   const setsDelete = (DELETED: string) =>
     machine

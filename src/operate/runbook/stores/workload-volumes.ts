@@ -12,6 +12,7 @@ import {
   buildLoopOverVariable,
   buildShellAssertion,
   buildFailFastSubshell,
+  joinCommandLines,
   shellCode,
 } from '../../../core/text/shell/compose.ts'
 import {
@@ -21,10 +22,11 @@ import {
   joinAndShortenName,
   syncsNamespaces,
 } from '../runbook-context.ts'
+import { buildRemainsExistGuard } from '../host-guard.ts'
 import { kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../write.ts'
 import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
 
-// The commands that protect the persistent volumes of workloads during a restore.
+// The commands that protect the persistent volumes of workloads during a restore or a removal.
 //
 // A restore can delete the data of workloads: within a minute of its start, the syncer deletes each synced
 // volume claim that is not in the backing store. Measured with vCluster 0.36.1.
@@ -133,18 +135,29 @@ export function buildReserveVolumeCommands(
   ]
 }
 
+export const buildListRetainedVolumesCommand = (
+  context: RunbookContext,
+  ...options: readonly ShellOption[]
+): PrintedCommand =>
+  kubectlWithoutNamespace(
+    context,
+    'get',
+    'pv',
+    ['--selector', `${retainedLabel}=${getClusterWideName(context)}`],
+    ...options,
+  )
+
 /**
  * Explains how to reuse or delete the retained volumes after a restore. The user names each one, because only
  * they know which data is needed.
  */
 export function buildRetainedVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
-  const retainedSelector = `${retainedLabel}=${getClusterWideName(context)}`
   return [
     runbookBlock.introduction(
       t`Two minutes after a successful restore, list the volumes that were set to Retain:`,
     ),
     runbookBlock.command(
-      kubectlWithoutNamespace(context, 'get', 'pv', ['--selector', retainedSelector]),
+      buildListRetainedVolumesCommand(context),
       t`Bound: still in use. Released: the claim is gone, but the data is there.`,
     ),
     ...buildReuseVolumeBlocks(context),
@@ -185,13 +198,38 @@ function buildReuseVolumeBlocks(context: RunbookContext): readonly RunbookBlock[
   ]
 }
 
+function buildResetPolicyBlocks(context: RunbookContext): readonly RunbookBlock[] {
+  return [
+    runbookBlock.introduction(
+      t`Finally, replace VOLUME with each volume of the list that is Bound, or that you no longer need:`,
+    ),
+    runbookBlock.titledCommand(
+      t`Set a volume back to Delete, which erases it if it is Released`,
+      buildResetPolicyScript(context),
+    ),
+  ]
+}
+
+/** Like `buildResetPolicyScript`, but only for a volume without a claim, which Kubernetes then erases. */
+export const buildEraseVolumeScript = (context: RunbookContext): PrintedCommand =>
+  buildResetPolicyScript(
+    context,
+    buildRemainsExistGuard(buildListRetainedVolumesCommand(context, ['--output', 'name']), 'kept volume'),
+    assignShellVariable('phase', buildReadVolumeCommand(context, chosenVolume, '.status.phase')),
+    buildShellAssertion(shellCode`test "$phase" = Released`, 'this volume is not Released, so it stays.'),
+  )
+
 /**
- * Explains how to set the chosen volume back to Delete. The script stops if its claim is being deleted: such
+ * Sets the volume that the user names back to Delete. The script stops if its claim is being deleted: such
  * a claim stays Bound while a pod uses it, and the next restart of that pod would then erase the volume. It
  * also keeps a volume that a restored claim waits for, and a Retain that the user chose.
  */
-function buildResetPolicyBlocks(context: RunbookContext): readonly RunbookBlock[] {
+function buildResetPolicyScript(
+  context: RunbookContext,
+  ...checks: readonly PrintedCommand[]
+): PrintedCommand {
   const resetScript = buildFailFastSubshell(
+    ...checks,
     ...buildFindClaimCommands(context),
     assignShellVariable('deleted', buildReadClaimCommand(context, '.metadata.deletionTimestamp')),
     buildShellAssertion(
@@ -208,20 +246,12 @@ function buildResetPolicyBlocks(context: RunbookContext): readonly RunbookBlock[
       buildReadVolumeCommand(context, chosenVolume, `.metadata.labels.${retainedLabel}`),
     ),
     buildShellAssertion(
-      shellCode`test -n "$label"`,
+      shellCode`test "$label" = ${getClusterWideName(context)}`,
       'this volume is not in the list above, so its policy stays as it is.',
     ),
     buildPatchVolumeCommand(context, chosenVolume, buildPolicyPatch('Delete', null)),
   )
-  return [
-    runbookBlock.introduction(
-      t`Finally, replace VOLUME with each volume of the list that is Bound, or that you no longer need:`,
-    ),
-    runbookBlock.titledCommand(t`Set a volume back to Delete, which erases it if it is Released`, [
-      chosenVolumeDeclaration,
-      resetScript,
-    ]),
-  ]
+  return joinCommandLines(chosenVolumeDeclaration, resetScript)
 }
 
 /** Builds commands that set `$claim_name` and `$claim_namespace` to the claim of the chosen volume. */

@@ -144,8 +144,8 @@ test.each<[tool: InstallerId, ...commands: string[]]>([
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])
 })
 
-test('volume claims are deleted last, and only if the tool certainly keeps them', async () => {
+test('volume claims are deleted only if the tool certainly keeps them', async () => {
   const deletion = 'kubectl delete pvc/data-blue-0 --namespace=tenants'
-  expect((await sectionOf('remove', 'flux')).at(-1)).toBe(deletion)
+  expect(await sectionOf('remove', 'flux')).toContain(deletion)
   expect(await sectionOf('remove', 'platform')).not.toContain(deletion)
 })
