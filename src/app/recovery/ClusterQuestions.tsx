@@ -77,7 +77,7 @@ export function ValuesQuestion({ state, status }: ValuesQuestionProps): React.JS
       <h2>{t`Which values did it have?`}</h2>
       <p>
         {status === 'missing'
-          ? t`You need them to reserve volumes, install and restore. Take them from Git, or from the file that you saved in Install. A manual backup with Helm has them in NAME-TIME.values.yaml; scheduled backups do not. Without a file, fill in the name and the namespace, and enter the values again.`
+          ? t`You need them to reserve volumes, install and restore. Take them from Git, or from the file that you saved in Install. A manual backup with Helm has them in ~/vcluster-backups/NAME-TIME.values.yaml; scheduled backups do not. Without a file, fill in the name and the namespace, and enter the values again.`
           : t`The open values install vCluster ${state.catalog.chartVersion} with ${installerTitle}.`}
       </p>
       {status !== 'missing' && (

@@ -76,7 +76,7 @@ export function planEtcdRebuild(
           runbookBlock.titledCommand(
             t`Check, lock the control plane, and rebuild etcd`,
             script,
-            t`You should see "Done". After an error or Ctrl-C, run the block again in the same directory, or go back. If Helm 4 reports a conflict, add --force-conflicts to its command. The snapshots contain all Secrets.`,
+            t`You should see "Done". After an error or Ctrl-C, run the block again, or go back. If Helm 4 reports a conflict, add --force-conflicts to its command. The snapshots contain all Secrets.`,
           ),
         ),
       ],

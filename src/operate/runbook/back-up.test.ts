@@ -55,5 +55,7 @@ test.each([false, true])(
 
 test('a restore by hand says what to do between the stop and the start', async () => {
   const words = wordsIn(buildDataRestoreBlocks(await factsOf('external etcd')))
-  expect(words).toMatch(/stop the control plane\nRestore your etcd.*\nStart the control plane/)
+  expect(words).toMatch(
+    /stop the control plane\nContinue only.*\nRestore your etcd.*\nStart the control plane/,
+  )
 })

@@ -21,7 +21,7 @@ import {
 } from './stores/backup-job.ts'
 import { databaseProcedures } from './stores/database.ts'
 import { etcdProcedures, buildDeployedRestoreBlocks } from './stores/etcd.ts'
-import { type BackupProcedures, buildSaveValuesCommands } from './stores/procedure.ts'
+import { type BackupProcedures, buildBackupNamePrompt, buildSaveValuesCommands } from './stores/procedure.ts'
 import { buildMoveDatabaseScript } from './stores/damaged-database.ts'
 import { buildSaveCertificatesBlock } from './stores/saved-certificates.ts'
 import { snapshotProcedures } from './stores/snapshots.ts'
@@ -72,7 +72,11 @@ export function buildScheduledRestoreSection(context: RunbookContext): RunbookSe
   return {
     id: 'restore-scheduled',
     title: t`Restore a scheduled backup`,
-    blocks: frameRestore([...buildScheduledBackupDownload(context), ...restoreBlocks]),
+    blocks: frameRestore([
+      ...buildScheduledBackupDownload(context),
+      buildBackupNamePrompt(),
+      ...restoreBlocks,
+    ]),
   }
 }
 

@@ -44,6 +44,11 @@ const claimsOf = ({ claimTemplates }: Workload, pod: string): readonly string[] 
 const harmless =
   /^(?:kubectl (?:get|describe|logs|top|cp|port-forward|version|config|auth|annotate|kustomize|create|run|rollout restart)|helm (?:version|show|status|get|history|list|pull|push)|vcluster (?:platform login|version|upgrade|snapshot|certs|token|list)|flux get|argocd app (?:get|wait)|terraform (?:init|plan)|etcdctl|etcdutl|pg_dump|pg_isready|pg_restore|mysqladmin ping|mysqldump|mysql|openssl|docker|gzip|tar|chmod|mv)\b/
 
+const isWaitForNoPods = (args: readonly string[]): boolean =>
+  args[0] === 'wait'
+    ? option(args, '--for') === 'delete'
+    : option(args, '--field-selector')?.includes('spec.nodeName!=') === true
+
 /** Commands for objects of the release, which must exist. */
 const needsObjects = /^kubectl (?:get|describe|logs|exec|cp|port-forward|rollout|scale|patch|delete|wait)\b/
 
@@ -173,7 +178,7 @@ export function clusterModel(tool: InstallerId, running: readonly Manifest[] | n
       for (const ref of refs) remove(ref, text, args.includes('--cascade=orphan'))
     } else if (verb === 'patch') {
       if (refs[0]?.startsWith('application.') === true) open.add('paused tool')
-    } else if (verb === 'wait' && option(args, '--for') === 'delete') {
+    } else if (isWaitForNoPods(args)) {
       for (const [name, { workload, isEnding }] of pods)
         if (formatKubectlSelector(workload.matchLabels) === selector) {
           if (!isEnding) faults.push(`waits for a pod that keeps running: ${text}`)

@@ -9,11 +9,15 @@ import { buildDnsRecordSteps } from '../../core/exchange/installers/shared/dns-r
 import type { JsonObject } from '../../core/text/json.ts'
 import {
   buildShellCommand,
+  concatShellWords,
+  type ShellWord,
   toInputFileArgument,
+  toOutputFileArgument,
   redirectToFile,
   shellQuote,
 } from '../../core/text/shell/command.ts'
-import { buildFailFastSubshell, shellCode, wrapRawShellText } from '../../core/text/shell/compose.ts'
+import { getBackupsPath, getWorkFilePath, runWithWorkFolder } from '../../core/text/shell/backup-files.ts'
+import { shellCode, wrapRawShellText } from '../../core/text/shell/compose.ts'
 import { splitDottedPath, read } from '../../core/text/values/tree.ts'
 import {
   formatKubectlSelector,
@@ -27,7 +31,6 @@ import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
 // The runbook's sections on reaching the API server of a virtual cluster: its DNS record, connecting to it,
 // and joining private nodes.
 
-const kubeconfigFile = 'kubeconfig.yaml'
 const ingressPath = splitDottedPath('controlPlane.ingress')
 
 /** Explains the DNS record of the API server; returns null if it needs none. */
@@ -110,25 +113,37 @@ function buildKubectlConnectionBlocks(context: RunbookContext): readonly Runbook
     buildSaveKubeconfigBlock(context),
     buildServerAddressBlock(context, service),
     runbookBlock.command(
-      buildShellCommand('kubectl get', 'namespaces', ['--kubeconfig', toInputFileArgument(kubeconfigFile)]),
+      buildShellCommand('kubectl get', 'namespaces', [
+        '--kubeconfig',
+        toInputFileArgument(getKubeconfigPath(context)),
+      ]),
       t`You should see the namespaces of the virtual cluster, not those of the host cluster.`,
     ),
   ]
 }
 
+const getKubeconfigPath = ({ config: { release } }: RunbookContext): ShellWord =>
+  concatShellWords(getBackupsPath(''), `${release.name}.${release.namespace}.kubeconfig.yaml`)
+
 function buildSaveKubeconfigBlock(context: RunbookContext): RunbookBlock {
+  const [download, kubeconfig] = [getWorkFilePath('kubeconfig'), getKubeconfigPath(context)]
   const { kubeConfigSecret } = getSecretAndLeaseNames(context)
   const saveCommand = kubectl(
     context,
     'get',
     `secret/${kubeConfigSecret}`,
     ['--output', 'go-template={{.data.config | base64decode}}'],
-    redirectToFile(kubeconfigFile),
+    redirectToFile(download),
   )
   const account = read.string(context.view.effectiveValues, ['exportKubeConfig', 'serviceAccount', 'name'])
   return runbookBlock.titledCommand(
     t`Save the kubeconfig`,
-    buildFailFastSubshell(shellCode`umask 077`, saveCommand),
+    runWithWorkFolder(
+      shellCode`umask 077`,
+      saveCommand,
+      buildShellCommand('mv -f', toInputFileArgument(download), toOutputFileArgument(kubeconfig)),
+      shellCode`echo Kubeconfig: ${kubeconfig}`,
+    ),
     account
       ? t`You should get a kubeconfig with the rights of the service account ${account}. "not found": the control plane is not ready yet, or the account does not exist.`
       : t`You should get a kubeconfig with full access to the virtual cluster. "not found": the control plane is not ready yet.`,

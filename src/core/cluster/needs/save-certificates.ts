@@ -14,7 +14,7 @@ import { buildShellAssertion } from '../../text/shell/compose.ts'
 export const getCertificatesSecretName = (releaseName: string): string => `${releaseName}-certs`
 
 export const describeSavedCertificates = (): string =>
-  t`Only you can read the file. Its keys give full access to the virtual cluster: keep it out of Git, and store it with the backup.`
+  t`Only you can read the file. Its keys give full access to the virtual cluster: store it with the backup.`
 
 interface SaveOptions {
   readonly extension?: string

@@ -12,6 +12,7 @@ import {
   buildExitTrap,
   buildFailFastSubshell,
   buildShellAssertion,
+  joinCommandLines,
   shellCode,
 } from './compose.ts'
 
@@ -36,8 +37,29 @@ export const buildPrintBackupNameCommand = (label = 'Backup'): PrintedCommand =>
 /** Returns the path of a file in the work folder. */
 export const getWorkFilePath = (name: string): ShellWord => wordWithShellVariables(`$work/${name}`)
 
-/** The folder is in the current directory, so that moving a file out of it cannot fail half-way. */
-export const createWorkFolder = shellCode`work=$(mktemp -d ./work.XXXXXX)`
+/**
+ * Holds all files with keys or Secrets. The current directory is often a Git repository, where `git add`
+ * would stage them, and `git clean` would delete them even if they are ignored.
+ */
+export const backupsFolder = '$HOME/vcluster-backups'
+
+/** The path may contain spaces and commas. kubectl splits `--filename` at commas, so use standard input. */
+export const getBackupsPath = (name: string): ShellWord => wordWithShellVariables(`${backupsFolder}/${name}`)
+
+const folder = wordWithShellVariables(backupsFolder)
+
+/** The home may be a repository too. */
+export const createBackupsFolder = joinCommandLines(
+  shellCode`mkdir -p ${folder}`,
+  shellCode`chmod 700 ${folder}`,
+  shellCode`echo '*' >| ${getBackupsPath('.gitignore')}`,
+)
+
+/** It is beside the backups, so that moving a file out of it cannot fail half-way. */
+export const createWorkFolder = joinCommandLines(
+  createBackupsFolder,
+  shellCode`work=$(mktemp -d ${getBackupsPath('work.XXXXXX')})`,
+)
 export const removeWorkFolder = shellCode`rm -rf "$work"`
 
 /** Runs commands with a private work folder, which is removed afterwards. */
@@ -54,7 +76,7 @@ export const buildRenameToBackupCommands = (
   extension: string,
   label?: string,
 ): readonly PrintedCommand[] => [
-  buildSetBackupNameCommand(`${releaseName}-`, extension),
+  buildSetBackupNameCommand(concatShellWords(getBackupsPath(''), `${releaseName}-`), extension),
   // If the name is taken, `mv -n` does nothing but may still succeed. The script would then print the older
   // file as the new backup.
   buildShellAssertion(

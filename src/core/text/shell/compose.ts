@@ -185,16 +185,13 @@ export function prependShellCheck(check: PrintedCommand, script: PrintedCommand)
   return { text: variableLines + subshellStart + indentedCheck + subshellRest, programCalls }
 }
 
-/**
- * Builds a loop for a fail-fast subshell that repeats a command until it succeeds: 60 tries, 10 seconds
- * apart.
- */
-export function buildRetryLoop(condition: PrintedCommand): PrintedCommand {
+/** Builds a loop for a fail-fast subshell that repeats a command until it succeeds, for 10 minutes. */
+export function buildRetryLoop(condition: PrintedCommand, { pauseSeconds = 10 } = {}): PrintedCommand {
   const stopAfterLastTry = buildShellAssertion(
-    shellCode`test $((tries += 1)) -lt 60`,
+    shellCode`test $((tries += 1)) -lt ${String(600 / pauseSeconds)}`,
     'no result after 10 minutes.',
   )
-  const loopBody = indentCommands([stopAfterLastTry, shellCode`sleep 10`])
+  const loopBody = indentCommands([stopAfterLastTry, shellCode`sleep ${String(pauseSeconds)}`])
   return joinCommandLines(shellCode`tries=0`, shellCode`until ${condition}; do${loopBody}done`)
 }
 

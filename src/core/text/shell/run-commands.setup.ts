@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Call, unchecked } from './call-faults.fixture.ts'
@@ -26,6 +26,7 @@ const outputs: Readonly<Record<string, string>> = {
 /** A stand-in that records its arguments. Calls that begin with `$failing` fail. Argo CD is always idle. */
 const stub = (program: string): string => `${program}() {
   case "${program} $*" in 'tee -a /dev/stderr') sed ''; return ;; esac
+  case "${program} $*" in 'mkdir -p ./vcluster-backups'* | 'chmod 700 ./vcluster-backups') return ;; esac
   input=''
   case "$*" in
     *--filename=-*) while IFS= read -r line || test -n "$line"; do input="$input$line
@@ -46,7 +47,7 @@ const stub = (program: string): string => `${program}() {
 }`
 
 /** The only programs that really run: they edit files and text for the next one. */
-const editors = ['sed', 'awk', 'grep', 'tail', 'mktemp', 'date'].map(
+const editors = ['sed', 'awk', 'grep', 'tail', 'cut', 'mktemp', 'date'].map(
   (name) => `${name}=$(command -v ${name})\n${name}() { "$${name}" "$@"; }`,
 )
 
@@ -76,12 +77,14 @@ export function runGroups(
   files: Readonly<Record<string, string>> = {},
 ): readonly (readonly Call[])[] {
   const folder = mkdtempSync(join(tmpdir(), 'commands-'))
+  mkdirSync(join(folder, 'vcluster-backups'))
   for (const [name, text] of Object.entries({ NAME: backupContent, FILE: '', ...files }))
     writeFileSync(join(folder, name), text)
   const commands = groups.flatMap((group) => [separator, ...group.map(withoutFolder)])
   const script = [
     'set -eu',
     'HOST_CONTEXT=CONTEXT',
+    'HOME=.',
     ...editors,
     anyVersion,
     ...instant,

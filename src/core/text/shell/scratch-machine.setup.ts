@@ -8,6 +8,10 @@ import { skipWithout } from '../../../testing/system-tools.setup.ts'
 
 export type Texts = Readonly<Record<string, string>>
 
+/** It is relative, because `rooted` cannot move the target of a redirection. */
+const home = 'my home, 2'
+export const backupsInHome = `${home}/vcluster-backups`
+
 /** They really run, with absolute paths moved below `$ROOT`. */
 const filePrograms = 'cat cd chmod cmp cp ls mkdir mv rm tee'.split(' ')
 const textPrograms = 'awk basename dirname grep gzip head od sed sha256sum sort stat tail tr'.split(' ')
@@ -20,7 +24,7 @@ const usualStandIns: Texts = {
   ...Object.fromEntries(filePrograms.map((name) => [name, `rooted ${name} "$@"`])),
   tee: 'case "$*" in */dev/stderr) real cat ;; *) rooted tee "$@" ;; esac',
   date: 'echo "$NOW"',
-  mktemp: 'real mkdir -m 700 ./work.1 && echo ./work.1',
+  mktemp: 'real mkdir -m 700 "${2%.*}.1" && echo "${2%.*}.1"',
   sync: ':',
   sleep: 'wait',
   kill: ':',
@@ -102,6 +106,7 @@ export function scratchMachine(given: Texts, standIns: Texts = {}) {
           CTRL_C_AT: '',
           NOW: '20270110-030000',
           ...variables,
+          HOME: home,
           PATH: '/nowhere',
           ROOT: root,
           PRELUDE: prelude,
@@ -123,11 +128,11 @@ export function scratchMachine(given: Texts, standIns: Texts = {}) {
       ).toEqual([])
       return { ok: status === 0, out, err, calls: words.map((call) => call.join(' ')) }
     },
-    /** The text of each file, by its path in the folder. */
+    /** The text of each file but `.gitignore`, by its path in the folder. */
     files: (folder = ''): Texts =>
       Object.fromEntries(
         readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-          .filter((name) => statSync(join(root, folder, name)).isFile())
+          .filter((name) => !name.endsWith('.gitignore') && statSync(join(root, folder, name)).isFile())
           .map((name) => [name, readFileSync(join(root, folder, name), 'utf8')]),
       ),
     permissions: (file: string): string => (statSync(join(root, file)).mode & 0o777).toString(8),

@@ -5,6 +5,7 @@ import {
   concatShellWords,
   type PrintedCommand,
   redirectToFile,
+  requiredShellVariable,
   type ShellOption,
   type ShellWord,
   wordWithShellVariables,
@@ -36,7 +37,11 @@ import { buildPatchVolumeCommand, buildReadVolumeCommand } from '../stores/workl
 import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { buildEnsureNamespaceCommands } from './namespace.ts'
 import { buildFindVolumesCommand } from './surviving-volumes.ts'
-import { getWorkFilePath, runWithWorkFolder } from '../../../core/text/shell/backup-files.ts'
+import {
+  createBackupsFolder,
+  getWorkFilePath,
+  runWithWorkFolder,
+} from '../../../core/text/shell/backup-files.ts'
 import {
   type BackupLocation,
   type BackupBucket,
@@ -45,7 +50,7 @@ import {
 } from './backup-location.ts'
 import { chooseS3Provider } from '../../../core/chart/generators/backup-job.ts'
 import { describeOciDownload } from '../stores/snapshot-archive.ts'
-import { buildListCopiesCommands, getBucketCopiesFolder, getCopiesFolder } from './local-copies.ts'
+import { buildListCopiesCommands, getBucketSource, getSourceFolder } from './local-copies.ts'
 
 // Copies all scheduled backups to the user's machine. Nothing of the release may exist at that point, not
 // even the service account of the job.
@@ -84,7 +89,7 @@ const buildCopyBlock = (script: PrintedCommand): RunbookBlock =>
   runbookBlock.titledCommand(
     t`Copy all scheduled backups`,
     script,
-    t`You should see the backups, newest last, with the time in UTC. Ignore lines with "Other file". Backups contain all Secrets: keep them out of Git.`,
+    t`You should see the backups, newest last, with the time in UTC. Ignore lines with "Other file". Backups contain all Secrets.`,
   )
 
 function buildBucketBlocks(context: RunbookContext, bucket: BackupBucket): readonly RunbookBlock[] {
@@ -97,7 +102,8 @@ function buildBucketBlocks(context: RunbookContext, bucket: BackupBucket): reado
     .map(([name, value]): ShellOption => [`--s3-${name}`, value])
     .filter(([, value]) => value !== '')
   const { namespace } = context.config.release
-  const folder = getBucketCopiesFolder(context, bucket)
+  const source = getBucketSource(bucket)
+  const folder = getSourceFolder(context, source)
   const copyCommand = buildShellCommand(
     'rclone copy',
     formatRcloneFolder(url, namespace),
@@ -114,19 +120,33 @@ function buildBucketBlocks(context: RunbookContext, bucket: BackupBucket): reado
     buildCopyBlock(
       buildFailFastSubshell(
         shellCode`umask 077`,
+        createBackupsFolder,
         buildShellCommand('mkdir -p', folder),
         copyCommand,
         ...buildListCopiesCommands(
           context,
-          folder,
+          source,
           `Check the name, and use the bucket URL of the job, without its subfolder ${namespace} or a file name.`,
         ),
       ),
     ),
-    runbookBlock.text(
-      t`If another host cluster used the same name, namespace and URL, the list also has its backups.`,
+    runbookBlock.introduction(
+      t`If another host cluster used the same name, namespace and URL, the list also has its backups. A tag before a path, host-ID, tells them apart. This prints the ID of your host cluster, which changes with its CA:`,
     ),
+    runbookBlock.command(buildPrintHostIdCommand(context)),
   ]
+}
+
+/** Computes what the backup job does. The namespace of the release is gone, but every namespace has the CA. */
+function buildPrintHostIdCommand(context: RunbookContext): PrintedCommand {
+  const readAuthority = buildShellCommand(
+    'kubectl get',
+    'configmap/kube-root-ca.crt',
+    ['--namespace', 'default'],
+    ['--output', 'go-template={{index .data "ca.crt"}}'],
+    ['--context', context.context ?? requiredShellVariable('HOST_CONTEXT')],
+  )
+  return shellCode`${readAuthority} | sha256sum | cut -c 1-12`
 }
 
 /**
@@ -141,7 +161,7 @@ function buildVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const reader = buildReaderPod(context, { ...cronJob, podSpec }, wordWithShellVariables('$claim'))
   const findVolumes = buildFindVolumesCommand(context, [jobClaim, copyClaim])
   const guard = buildRemainsExistGuard(findVolumes, 'volume with backups')
-  const folder = concatShellWords(`${getCopiesFolder(context)}/`, volume)
+  const folder = getSourceFolder(context, volume)
   const cleanUp = [
     reader.deleteCommand,
     kubectl(context, 'delete', `pvc/${copyClaim}`, ['--ignore-not-found']),
@@ -152,7 +172,6 @@ function buildVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
     ...cleanUp,
     // The volume may have gone since the first check, and `find` without a folder would list older copies.
     guard,
-    shellCode`folders=`,
     buildLoopOverVariable(
       'volume',
       'volumes',
@@ -161,10 +180,9 @@ function buildVolumeBlocks(context: RunbookContext): readonly RunbookBlock[] {
       shellCode`if test "$claim,$phase" != ${`${jobClaim},Bound`}; then${indentCommands(buildBindCommands(context, copyClaim))}fi`,
       ...reader.startCommands,
       ...buildDownloadCommands(reader, folder),
-      shellCode`folders="$folders "${folder}`,
       ...cleanUp,
     ),
-    ...buildListCopiesCommands(context, { shellText: '$(echo "$folders")' }, 'Check the context of kubectl.'),
+    ...buildListCopiesCommands(context, { shellText: '$(echo "$volumes")' }, 'Check the context of kubectl.'),
   )
   return [
     runbookBlock.introduction(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scratchMachine, type Texts } from '../../../core/text/shell/scratch-machine.setup.ts'
+import { backupsInHome, scratchMachine, type Texts } from '../../../core/text/shell/scratch-machine.setup.ts'
 import { sampleValues } from '../sample-values.fixture.ts'
 import { chaptersOf, withBackupJob, commandsIn, factsOf } from '../stores/stand-ins.fixture.ts'
 import { runbookCase } from '../runbook-case.fixture.ts'
@@ -18,7 +18,7 @@ const kubectl = `
     'get sts,'*) echo found ;;
     'get pv --'*) test -z "\${FORBIDDEN-}" && echo "\${LISTED-found}" ;;
     'get namespace '*) echo "\${NAMESPACE-}" ;;
-    'get statefulset/'*) echo "\${STATE-1,}" ;;
+    'get statefulset/'*) echo "\${STATE-1,,}" ;;
     *claimRef.namespace*) case $3 in foreign.*) echo other ;; *) echo team ;; esac ;;
     *claimRef.name*) echo "\${3#*.}" ;;
     'get pv '*status.phase*) echo Released ;;
@@ -46,7 +46,7 @@ test.each([
 ])('for %s, it asks for each variable, erases no volume and needs no other section', async (_, values) => {
   const { all, words } = (await chaptersOf(values)).chapter('lost-namespace')
   const script = all.join('\n')
-  const used = new Set(script.match(/(?<=\$\{?)(?!ZSH_|SKIP_DRY_RUN)[A-Z_]+/g))
+  const used = new Set(script.match(/(?<=\$\{?)(?!ZSH_|SKIP_DRY_RUN|HOME)[A-Z_]+/g))
   expect(new Set(script.match(/^[A-Z_]+(?==)/gm))).toEqual(used)
   expect(all[0]).toBe("HOST_CONTEXT='CONTEXT'")
   expect(script).not.toContain('"Delete"')
@@ -88,8 +88,15 @@ test.each<[string, Texts, boolean, string[]]>([
   ['only checks a claim with the old volume', {}, true, []],
   ['keeps the volume of a new claim', { BOUND: 'new' }, true, replaced],
   ['fails if the claim gets a new volume again', { BOUND: 'new', REBOUND: 'newer' }, false, replaced],
-  ['ends an interrupted run', { STATE: '0,' }, true, ['replicas=0', 'replicas=1']],
-  ['does not start on half-restored data', { STATE: '0,true' }, false, []],
+  ['ends an interrupted run', { STATE: '0,,' }, true, ['replicas=0', 'replicas=1']],
+  [
+    'ends one after a deployment',
+    { STATE: '1,volumes,vcluster-wizard/restore' },
+    true,
+    ['replicas=0', 'replicas=1'],
+  ],
+  ['does not start on half-restored data', { STATE: '0,true,' }, false, []],
+  ['nor after a deployment', { STATE: '1,true,vcluster-wizard/restore' }, false, []],
   ['keeps the claim if no volume can replace it', { VOLUMES: 'old.web' }, false, []],
 ])('the switch %s', async (_, variables, ...expected) => {
   const { ok, changes } = await run('Switch', variables)
@@ -198,7 +205,10 @@ test.each<{ source: string; wrong: BackupLocation; right: BackupLocation }>([
   { source: 'server', wrong: { ...bucket, endpoint: 'http://staging' }, right: bucket },
   { source: 'volume', wrong: { kind: 'volume' }, right: { kind: 'volume' } },
 ])('copies from another $source are kept, but never listed', async ({ wrong, right }) => {
-  const machine = scratchMachine({ [`team-backups/${newer}`]: 'copied by 1.9.0' }, copyStandIns)
+  const machine = scratchMachine(
+    { [`${backupsInHome}/team-backups/${newer}`]: 'copied by 1.9.0' },
+    copyStandIns,
+  )
   machine.run(await buildCopyScript(wrong), { FILES: newer, VOLUME: 'staging' })
   const script = await buildCopyScript(right)
   expect(machine.run(script, { FILES: '', VOLUME: 'pv' })).toMatchObject({ ok: false, out: '' })
@@ -212,22 +222,41 @@ test('a volume that vanishes after the first check stops the copy', async () => 
     'get pv --'*) test -e seen || { : > seen; echo pv; } ;;
   esac`
   const machine = scratchMachine(
-    { [`team-backups/staging/${newer}`]: '' },
+    { [`${backupsInHome}/team-backups/staging/${newer}`]: '' },
     { ...copyStandIns, kubectl: vanishing },
   )
   expect(machine.run(await buildCopyScript({ kind: 'volume' }), {})).toMatchObject({ ok: false, out: '' })
 })
 
-test('only the backups of this release are listed, after all other files', async () => {
-  const others = [`my-${newer}`, `${newer}.partial`, 'shop-eu-20270103-030000.db', `staging/${newer}`]
+async function listCopies(...files: readonly string[]) {
   const { out } = scratchMachine({}, copyStandIns).run(await buildCopyScript(bucket), {
-    FILES: [newer, older, ...others].join(' '),
+    FILES: files.join(' '),
   })
-  const lines = out
-    .replaceAll(/\.\/team-backups\/[^/]+\//g, '')
+  return out
+    .replaceAll(new RegExp(`${backupsInHome}/team-backups/[^/]+/`, 'g'), '')
     .trim()
     .split('\n')
-  expect(lines).toEqual([...others.map((name) => `Other file: ${name}`), older, newer])
+}
+
+test('only the backups of this release are listed, after all other files', async () => {
+  const others = [`my-${newer}`, `${newer}.partial`, 'shop-eu-20270103-030000.db', `staging/${newer}`]
+  expect(await listCopies(newer, older, ...others)).toEqual([
+    ...others.map((name) => `Other file: ${name}`),
+    older,
+    newer,
+  ])
+})
+
+test('each backup is listed with its tags, and a warning comes only if they differ', async () => {
+  expect(await listCopies(older, newer, `${newer}.host-a`, `${older}.host-a`)).toEqual([
+    `host-a ${older}`,
+    `host-a ${newer}`,
+  ])
+  expect(await listCopies(newer, `${newer}.host-a`, `${newer}.host-b`, `${older}.host-a`)).toEqual([
+    `Other file: ${older}.host-a`,
+    expect.stringMatching(/^Warning: the tags differ/),
+    `host-a host-b ${newer}`,
+  ])
 })
 
 test.each(['helm', 'vcluster', 'argo-cd', 'flux', 'terraform', 'cluster-api', 'platform'] as const)(

@@ -286,7 +286,7 @@ function buildSafetyBackupBlocks(context: RunbookContext): readonly RunbookBlock
   if (jobLocation) {
     return [
       buildRunBackupJobBlock(context),
-      ...buildCopyBackupsBlocks(context, jobLocation).filter(({ kind }) => kind === 'command'),
+      ...buildCopyBackupsBlocks(context, jobLocation).filter((block) => 'title' in block),
       runbookBlock.text(
         t`The newest copy is now that of the surviving store. Keep it, and choose the older file from before the deletion in step 9.`,
       ),

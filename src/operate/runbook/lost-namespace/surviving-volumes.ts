@@ -19,10 +19,11 @@ import { buildRemainsExistGuard, addGuardToBlock } from '../host-guard.ts'
 import type { RunbookContext } from '../runbook-context.ts'
 import { listMemberClaims } from '../stores/etcd.ts'
 import {
-  buildStartWorkloadCommands,
-  buildStopControlPlaneForRestore,
-  buildStopWorkloadCommands,
-} from '../stores/procedure.ts'
+  beginDataChange,
+  buildStartControlPlaneAfterRestore,
+  buildStartEtcdAfterRestore,
+  buildStopForRestore,
+} from '../stores/stop-for-restore.ts'
 import { listStoreClaims } from '../stores/volumes.ts'
 import {
   buildReadVolumeCommand,
@@ -39,7 +40,7 @@ import {
 import { buildNotTerminatingCheck } from './namespace.ts'
 import {
   buildReadRestoreStateCommand,
-  buildRemoveRestoringMarkCommand,
+  noUnfinishedRestoreTest,
   unfinishedRestoreMessage,
 } from '../stores/restoring-mark.ts'
 
@@ -156,14 +157,11 @@ export function buildSwitchVolumesBlock(context: RunbookContext): RunbookBlock {
     buildShellAssertion(shellCode`test "$count" != 0`, 'no volume of the backing store is in VOLUMES.'),
     buildReserveLoop(context),
     buildReadRestoreStateCommand(context),
-    shellCode`new_claims=`,
-    loopOverDataClaims(context, shellCode`${isBoundVolumeChosen} || new_claims=yes`),
-    buildShellAssertion(
-      shellCode`test -n "$new_claims" || test "$state" != 0,true`,
-      unfinishedRestoreMessage,
-    ),
-    // A run that was interrupted after it had deleted the claims leaves 0 replicas, without the mark.
-    shellCode`if test -n "$new_claims" || test "$state" = 0,; then${indentCommands(buildReplaceClaimsCommands(context))}fi`,
+    // An interrupted run leaves its own mark, or at its very end 0 replicas without one.
+    shellCode`case "$state" in *,volumes,* | 0,,) switch=yes ;; *) switch= ;; esac`,
+    loopOverDataClaims(context, shellCode`${isBoundVolumeChosen} || switch=yes`),
+    buildShellAssertion(shellCode`test -n "$switch" || ${noUnfinishedRestoreTest}`, unfinishedRestoreMessage),
+    shellCode`if test -n "$switch"; then${indentCommands(buildReplaceClaimsCommands(context))}fi`,
     loopOverDataClaims(
       context,
       buildShellAssertion(
@@ -192,12 +190,11 @@ function buildReplaceClaimsCommands(context: RunbookContext): readonly PrintedCo
   if (dataVolume?.kind === 'claim')
     replaceCommands.push(shellCode`echo "Create the claim $claim again, in a second terminal."`)
   return [
-    ...buildStopControlPlaneForRestore(context),
-    ...(deployedEtcd ? buildStopWorkloadCommands(context, deployedEtcd) : []),
+    ...buildStopForRestore(context, { etcd: deployedEtcd, claims: listDataClaims(context), mark: 'volumes' }),
+    beginDataChange,
     loopOverDataClaims(context, ...replaceCommands),
-    buildRemoveRestoringMarkCommand(context),
-    ...(deployedEtcd ? buildStartWorkloadCommands(context, deployedEtcd) : []),
-    ...buildStartWorkloadCommands(context, context.controlPlane),
+    ...(deployedEtcd ? buildStartEtcdAfterRestore(context, deployedEtcd) : []),
+    ...buildStartControlPlaneAfterRestore(context),
   ]
 }
 

@@ -7,7 +7,7 @@ import {
 } from '../../../core/chart/generators/backup-job.ts'
 import { nestedValues } from '../../../core/cluster/changes/rendered-release.fixture.ts'
 import { shellQuote } from '../../../core/text/shell/command.ts'
-import { scratchMachine, type Texts } from '../../../core/text/shell/scratch-machine.setup.ts'
+import { backupsInHome, scratchMachine, type Texts } from '../../../core/text/shell/scratch-machine.setup.ts'
 import { getAtPath, splitDottedPath, read } from '../../../core/text/values/tree.ts'
 import { readObjectName } from '../runbook-context.ts'
 import { chaptersOf, data, storePrograms } from './stand-ins.fixture.ts'
@@ -44,8 +44,8 @@ async function scheduled(job: Partial<BackupJob>, chart?: string) {
     ...read.objectList(pod, ['containers']),
   ]
   const steps = containers.map((container) => {
-    const variables = (getAtPath(container, ['env']) as { name: string; value: string }[]).map(
-      ({ name, value }) => `export ${name}=${shellQuote(value)};`,
+    const variables = (getAtPath(container, ['env']) as { name: string; value?: string }[]).map(
+      ({ name, value = 'ca' }) => `export ${name}=${shellQuote(value)};`,
     )
     return `(${variables.join(' ')} sh ${(getAtPath(container, ['command']) as string[]).slice(1).map(shellQuote).join(' ')})`
   })
@@ -87,14 +87,17 @@ describe.each([
   ['backups', { storage: 'volume' }],
   ['s3/company/etcd/team', { storage: 's3', bucket: 's3://company/etcd/' }],
 ] as const)('the job that writes to %s', (folder, settings) => {
-  function withBackups(files: Texts, more: Texts = {}) {
-    const placed = Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text])
+  function withBackups(backups: Texts, more: Texts = {}) {
+    const placed = Object.entries(backups).map(([name, text]) => [`${folder}/${name}`, text])
     const given = {
-      'home/': '',
       [`${folder}/`]: '',
       ...Object.fromEntries(placed),
     }
-    return scratchMachine(given, { etcdctl, rclone, kubectl, ...more })
+    const machine = scratchMachine(given, { etcdctl, rclone, kubectl, ...more })
+    // backup-scripts.test.ts covers the host tags.
+    const files = (path: string) =>
+      Object.fromEntries(Object.entries(machine.files(path)).filter(([name]) => !name.includes('.host-')))
+    return { ...machine, files }
   }
 
   test.each([
@@ -160,21 +163,22 @@ describe.each([
     }
   })
 
-  test('has backups that the runbook lists and downloads, without overwriting a file after an error', async () => {
+  test('has backups that the runbook lists and downloads, and leaves no file after an error', async () => {
     const [list = '', , download = ''] = (await scheduled(settings)).restore.commands
     const machine = withBackups({ ...ofDays('09'), empty: '' })
     const [, BACKUP = ''] = machine.run(list).out.split('\n')
-    machine.run('cd home; printf mine | tee empty missing')
-    const results = [BACKUP, 'empty', 'missing'].map((name) =>
-      machine.run(`cd home; ${download}`, { BACKUP: name }),
+    const copy = `download-20270110-030000/${BACKUP}`
+    const results = [BACKUP, `${backupsInHome}/${copy}`, 'empty', 'missing'].map((name) =>
+      machine.run(download, { BACKUP: name }),
     )
     expect(results).toMatchObject([
+      { ok: true, out: `Backup: ${backupsInHome}/${copy}\n` },
       { ok: true },
       { ok: false, err: expect.stringContaining('download is empty') },
       { ok: false },
     ])
-    expect(machine.files('home')).toEqual({ ...ofDays('09'), empty: 'mine', missing: 'mine' })
-    expect(machine.permissions(`home/${BACKUP}`)).toBe('600')
+    expect(machine.files(backupsInHome)).toEqual({ [copy]: 'data of 09' })
+    expect(machine.permissions(`${backupsInHome}/${copy}`)).toBe('600')
   })
 
   test('lends its access to a reader that needs neither etcd nor its certificates', async () => {
@@ -249,7 +253,7 @@ test('a restore does not rely on etcdctl in an image of the user', async () => {
   )
   const { err, calls } = scratchMachine(
     { NAME: data, 'data-shop-etcd-0/var/lib/etcd/': '' },
-    { ...storePrograms, mktemp: 'real mktemp -d ./work.XXX' },
+    { ...storePrograms, mktemp: 'real mktemp "$@"' },
   ).run(restore.script)
   expect([err, calls.filter((call) => call.includes('etcdctl'))]).toEqual([
     '',

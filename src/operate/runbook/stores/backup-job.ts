@@ -12,21 +12,33 @@ import {
   toOutputFileArgument,
   type CommandPart,
   type ShellWord,
+  wordWithShellVariables,
 } from '../../../core/text/shell/command.ts'
 import type { JsonObject } from '../../../core/text/json.ts'
-import { buildShellAssertion, buildFailFastSubshell, shellCode } from '../../../core/text/shell/compose.ts'
+import {
+  assignShellVariable,
+  buildShellAssertion,
+  buildFailFastSubshell,
+  shellCode,
+} from '../../../core/text/shell/compose.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import type { RunbookContext } from '../runbook-context.ts'
 import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import {
   buildBackupNamePrompt,
-  backupToRestoreVariable,
   buildTemporaryPod,
   type TemporaryPod,
   toJsonWordWithVariables,
 } from './procedure.ts'
 import { buildExecCommandForImage } from '../../../core/chart/facts/image-programs.ts'
-import { runWithWorkFolder, getWorkFilePath } from '../../../core/text/shell/backup-files.ts'
+import {
+  buildPrintBackupNameCommand,
+  currentTimeWord,
+  getBackupsPath,
+  newBackupVariable,
+  runWithWorkFolder,
+  getWorkFilePath,
+} from '../../../core/text/shell/backup-files.ts'
 
 // The runbook's instructions for scheduled backups, which a CronJob in the values takes: how to check them,
 // and how to download one.
@@ -41,6 +53,9 @@ interface BackupReaderCommands {
   /** Prints the backup whose name is in a shell variable. */
   readonly printBackupCommand: CommandPart
 }
+
+/** For a second download, `$BACKUP` may have the path of the first. */
+const listedName = wordWithShellVariables('${BACKUP##*/}')
 
 /** Returns the rendered CronJob that backs up the backing store. A job for another store does not count. */
 export function findBackupCronJob({ rendered, topology: { store } }: RunbookContext): Workload | undefined {
@@ -86,14 +101,18 @@ export function buildScheduledBackupDownload(context: RunbookContext): readonly 
   const isS3 = backupSettings.storage === 's3'
   const { listBackupsCommand, printBackupCommand } = isS3
     ? buildS3ReaderCommands(backupSettings.bucket, context.config.release.namespace)
-    : buildVolumeReaderCommands(backupToRestoreVariable)
+    : buildVolumeReaderCommands(listedName)
   const listScript = buildFailFastSubshell(...buildReaderPodCommands(context, cronJob, [listBackupsCommand]))
   const blocks = [
     runbookBlock.introduction(
       t`To restore a scheduled backup, list them first. Their names have the time in UTC:`,
     ),
     runbookBlock.titledCommand(t`List the scheduled backups`, listScript),
-    buildBackupNamePrompt(t`Replace NAME with a name from the list.`),
+    buildBackupNamePrompt(
+      isS3
+        ? t`Replace NAME with a name from the list. A name that ends in .host-ID is no backup: it tells which host cluster wrote one.`
+        : t`Replace NAME with a name from the list.`,
+    ),
     buildDownloadBlock(context, cronJob, printBackupCommand),
   ]
   if (isS3) {
@@ -113,7 +132,7 @@ export const formatRcloneFolder = (bucketUrl: string, namespace: string): string
 function buildS3ReaderCommands(bucketUrl: string, namespace: string): BackupReaderCommands {
   const imageKind = 'rclone'
   const folder = formatRcloneFolder(bucketUrl, namespace)
-  const backupFile = concatShellWords(folder, backupToRestoreVariable)
+  const backupFile = concatShellWords(folder, listedName)
   return {
     listBackupsCommand: buildExecCommandForImage(imageKind, 'rclone', 'lsf', folder),
     printBackupCommand: buildExecCommandForImage(imageKind, 'rclone', 'cat', backupFile),
@@ -132,7 +151,7 @@ export function buildVolumeReaderCommands(fileName: ShellWord): BackupReaderComm
 
 /**
  * Builds the block that downloads a backup into a temporary file. Unless that file is empty, it is then moved
- * to the current directory, under the name of the backup.
+ * to a new folder, because staging and production may name their backups alike.
  */
 function buildDownloadBlock(
   context: RunbookContext,
@@ -147,18 +166,18 @@ function buildDownloadBlock(
       'the download is empty. Check the name of the backup.',
     ),
     buildShellCommand('chmod', '600', temporaryFile),
+    assignShellVariable('folder', concatShellWords(getBackupsPath('download-'), currentTimeWord)),
+    shellCode`mkdir -p "$folder"`,
+    assignShellVariable('backup', concatShellWords(wordWithShellVariables('$folder/'), listedName)),
     // The two wrappers do not change the printed text. They only record which file is read and which is
     // written.
-    buildShellCommand(
-      'mv',
-      toInputFileArgument(temporaryFile),
-      toOutputFileArgument(backupToRestoreVariable),
-    ),
+    buildShellCommand('mv', toInputFileArgument(temporaryFile), toOutputFileArgument(newBackupVariable)),
+    buildPrintBackupNameCommand(),
   )
   return runbookBlock.titledCommand(
     t`Download the scheduled backup`,
     downloadScript,
-    t`The file is now in the current directory. The restore verifies it.`,
+    t`You should see "Backup:" and the path of the file. The restore verifies it.`,
   )
 }
 

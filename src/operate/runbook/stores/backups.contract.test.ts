@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
 import { nestedValues } from '../../../core/cluster/changes/rendered-release.fixture.ts'
-import { scratchMachine } from '../../../core/text/shell/scratch-machine.setup.ts'
+import { backupsInHome, scratchMachine } from '../../../core/text/shell/scratch-machine.setup.ts'
 import { chaptersOf, storePrograms } from './stand-ins.fixture.ts'
 
 const earlier = { 'shop-20270109-030000.db': 'data of yesterday', 'work/mine': 'mine' }
 const newMachine = () => scratchMachine(earlier, storePrograms)
 const header = '# Backup, vCluster 0.36.7\n# Name shop, namespace team.\n'
-const values = 'shop-20270110-030000.values.yaml'
+const values = `${backupsInHome}/shop-20270110-030000.values.yaml`
 const callsOf = async (...sample: Parameters<typeof chaptersOf>): Promise<string> =>
   newMachine()
     .run((await chaptersOf(...sample)).backUp.script)
     .calls.join('\n')
 
 describe.each([
-  ['deployed etcd', '.db', /snapshot save \S+ --command-timeout=\d+m --endpoints=https:..127.0.0.1:2379 /],
+  ['deployed etcd', '.db', /snapshot save .+ --command-timeout=\d+m --endpoints=https:..127.0.0.1:2379 /],
   ['external etcd', '.db', /snapshot save .* --endpoints=https:..etcd.example:2379 /],
   ['PostgreSQL', '.dump', 'pg_dump --host=db.example --port=5432 --username=USER --dbname=tenant '],
   [
@@ -22,7 +22,7 @@ describe.each([
     '--host=db.example --port=3307 --user=USER --password --single-transaction --no-tablespaces tenant',
   ],
 ])('a backup of %s', (store, ending, dump) => {
-  const file = `shop-20270110-030000${ending}`
+  const file = `${backupsInHome}/shop-20270110-030000${ending}`
 
   test('adds the data and the values as private files, and leaves nothing else behind', async () => {
     const machine = newMachine()
@@ -35,7 +35,7 @@ describe.each([
       [file]: expect.any(String),
       [values]: `${header}sync: {}\n`,
     })
-    expect([file, values].map(machine.permissions)).toEqual(['600', '600'])
+    expect([backupsInHome, file, values].map(machine.permissions)).toEqual(['700', '600', '600'])
   })
 
   test('is not kept if it is damaged', async () => {
@@ -59,7 +59,7 @@ describe.each([
       .run(script)
       .calls.filter((call) => !call.startsWith('rm'))) {
       const machine = newMachine()
-      const announced = machine.run(script, { FAILING }).out.match(/shop-\S+/g) ?? []
+      const announced = machine.run(script, { FAILING }).out.match(/(?<=: ).*shop-\S+/g) ?? []
       expect(new Set(Object.keys(machine.files())), `after ${FAILING}`).toEqual(
         new Set([...Object.keys(earlier), ...announced]),
       )
@@ -74,7 +74,7 @@ test.each([
   const etcdctl = 'for flag in cacert cert key; do cat "$(option --$flag "$@")"; done; return 1'
   const machine = scratchMachine(
     {},
-    { kubectl: '[ "$1" != get ] || echo "$2 $(option --output "$@")"', etcdctl },
+    { kubectl: 'case $2 in secret/*) echo "$2 $(option --output "$@")" ;; esac', etcdctl },
   )
   const { backUp } = await chaptersOf(store)
   expect(machine.run(backUp.script).out.trim().split('\n')).toEqual(
@@ -90,9 +90,9 @@ test('the reader provides the certificates that no Secret has', async () => {
   expect((await chaptersOf(external)).backUp.words).toContain('ca.crt, client.crt, client.key')
   const calls = await callsOf(external)
   expect(calls).toContain(
-    '--endpoints=https://etcd.example:2379 --cacert=ca.crt --cert=client.crt --key=client.key',
+    `--endpoints=https://etcd.example:2379 --cacert=${backupsInHome}/ca.crt --cert=${backupsInHome}/client.crt --key=${backupsInHome}/client.key`,
   )
-  expect(calls).not.toMatch(/kubectl (?!get .*labels.chart)/)
+  expect(calls).not.toMatch(/kubectl (?!get .*(?:labels.chart|restoring))/)
 })
 
 test('etcd is asked only through a port on loopback that this backup has opened, and closes again', async () => {

@@ -25,15 +25,20 @@ import {
   backupToRestoreVariable,
   formatBackupSafetyNote,
   requireNonEmptyBackup,
-  buildManualRestoreBlocks,
   formatRestoreRetryNote,
-  buildStartControlPlaneAfterRestore,
-  buildStopControlPlaneForRestore,
 } from './procedure.ts'
+import { buildManualRestoreBlocks } from './manual-restore.ts'
+import { buildUnfinishedRestoreCheck } from './restoring-mark.ts'
+import {
+  beginDataChange,
+  buildStartControlPlaneAfterRestore,
+  buildStopForRestore,
+} from './stop-for-restore.ts'
 import {
   buildRenameToBackupCommands,
   runWithWorkFolder,
   getWorkFilePath,
+  removeWorkFolder,
 } from '../../../core/text/shell/backup-files.ts'
 import { prependDryRun } from './dry-run/dry-run.ts'
 
@@ -57,6 +62,8 @@ interface EngineCommands {
   readonly backupSqlSource: ShellWord | PrintedCommand
   /** Builds the command that loads the unpacked and verified backup into the database. */
   readonly buildLoadCommand: (database: Database) => PrintedCommand
+  /** A load that fails, for example on a wrong password, leaves no part of the backup in the database. */
+  readonly isLoadAtomic: boolean
 }
 
 const dataSourcePath = ['controlPlane', 'backingStore', 'database', 'external', 'dataSource']
@@ -113,6 +120,7 @@ const commandsByEngine: Readonly<Record<Database['engine'], EngineCommands>> = {
         ...buildPostgresOptions(database),
         toInputFileArgument(backupToRestoreVariable),
       ),
+    isLoadAtomic: true,
   },
   mysql: {
     fileExtension: '.sql.gz',
@@ -142,6 +150,7 @@ const commandsByEngine: Readonly<Record<Database['engine'], EngineCommands>> = {
     backupSqlSource: sqlFile,
     buildLoadCommand: (database) =>
       buildShellCommand('mysql', ...buildMysqlOptions(database), database.name, redirectFromFile(sqlFile)),
+    isLoadAtomic: false,
   },
 }
 
@@ -169,6 +178,7 @@ export const databaseProcedures: BackupProcedures = {
     if (!database) return [explainUnknownDatabase()]
     const engine = commandsByEngine[database.engine]
     const commands = [
+      buildUnfinishedRestoreCheck(context),
       ...engine.buildDumpCommands(database),
       ...engine.buildUnpackAndVerifyCommands(dumpFile),
       ...buildRenameToBackupCommands(context.config.release.name, dumpFile, engine.fileExtension),
@@ -184,13 +194,14 @@ export const databaseProcedures: BackupProcedures = {
   },
   restore(context) {
     const database = findDatabase(context)
-    if (!database) return buildManualRestoreBlocks(context, explainUnknownDatabase())
+    if (!database) return buildManualRestoreBlocks(context, { instructions: explainUnknownDatabase() })
     const engine = commandsByEngine[database.engine]
+    const load = engine.buildLoadCommand(database)
     const commands = [
       ...engine.buildUnpackAndVerifyCommands(backupToRestoreVariable),
       requireNonEmptyBackup(engine.backupSqlSource),
-      ...buildStopControlPlaneForRestore(context),
-      engine.buildLoadCommand(database),
+      ...buildStopForRestore(context, { onExit: [removeWorkFolder] }),
+      ...(engine.isLoadAtomic ? [load, beginDataChange] : [beginDataChange, load]),
       ...buildStartControlPlaneAfterRestore(context),
     ]
     return [

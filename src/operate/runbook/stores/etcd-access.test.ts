@@ -62,7 +62,7 @@ test.each([
   const health = etcdctl(member ? { ...etcd, memberPodRef: member } : etcd, 'endpoint health')
   const calls = callsOf(health)
   expect(calls.match(/(?:exec|port-forward) \S+/g)).toEqual(way)
-  expect(calls).toMatch(/^etcdctl endpoint health --endpoints=https:..127.0.0.1:2379 --cacert=\S+ca.crt /m)
+  expect(calls).toMatch(/^etcdctl endpoint health --endpoints=https:..127.0.0.1:2379 --cacert=.+ca.crt /m)
   expect(changesCluster(health)).toBe(false)
 })
 

@@ -2,7 +2,6 @@ import { t } from '../../../i18n/index.ts'
 import {
   type PrintedCommand,
   buildShellCommand,
-  toInputFileArgument,
   redirectToFile,
   type ShellWord,
   type ShellOption,
@@ -20,7 +19,9 @@ import {
 import { type CommandTarget, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { buildExecCommandForImage, listImagePrograms } from '../../../core/chart/facts/image-programs.ts'
 import {
+  backupsFolder,
   createWorkFolder,
+  getBackupsPath,
   removeWorkFolder,
   runWithWorkFolder,
   getWorkFilePath,
@@ -198,9 +199,9 @@ export function buildLocalEtcdctlCommand(
   verb: string,
   ...etcdctlArgs: EtcdctlArgs
 ): PrintedCommand {
-  // Files from Secrets are downloaded into the work folder. The user's own are in the current directory.
+  // Files from Secrets are downloaded into the work folder. The user's own are beside the backups.
   const areFilesFromSecrets = access.tlsSecrets !== null
-  const filePaths = mapTlsFiles(localFileNames, areFilesFromSecrets ? getWorkFilePath : toInputFileArgument)
+  const filePaths = mapTlsFiles(localFileNames, areFilesFromSecrets ? getWorkFilePath : getBackupsPath)
   return buildShellCommand(
     `etcdctl ${verb}`,
     ...etcdctlArgs,
@@ -241,7 +242,7 @@ export function buildEtcdCertificatesPrompt(access: EtcdAccess): readonly Runboo
   const fileNames = Object.values(localFileNames).join(', ')
   return [
     runbookBlock.text(
-      t`Put the CA, the client certificate and its key into the current directory as ${fileNames}.`,
+      t`Put the CA, the client certificate and its key into ${backupsFolder} as ${fileNames}.`,
     ),
   ]
 }

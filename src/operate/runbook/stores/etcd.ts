@@ -10,7 +10,7 @@ import {
   type ShellWord,
   type ShellOption,
 } from '../../../core/text/shell/command.ts'
-import { buildLoopOverWords } from '../../../core/text/shell/compose.ts'
+import { buildLoopOverWords, prependShellCheck, shellCode } from '../../../core/text/shell/compose.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import {
   listNamedWorkloads,
@@ -35,18 +35,23 @@ import {
   backupToRestoreVariable,
   formatBackupSafetyNote,
   requireNonEmptyBackup,
-  buildManualRestoreBlocks,
   formatRestoreRetryNote,
-  buildStartControlPlaneAfterRestore,
-  buildStartWorkloadCommands,
-  buildStopControlPlaneForRestore,
-  buildStopWorkloadCommands,
+  type TemporaryPod,
 } from './procedure.ts'
+import { buildManualRestoreBlocks } from './manual-restore.ts'
+import { buildUnfinishedRestoreCheck } from './restoring-mark.ts'
+import {
+  beginDataChange,
+  buildStartControlPlaneAfterRestore,
+  buildStartEtcdAfterRestore,
+  buildStopForRestore,
+} from './stop-for-restore.ts'
 import { buildExecCommandForImage } from '../../../core/chart/facts/image-programs.ts'
 import {
   buildRenameToBackupCommands,
   runWithWorkFolder,
   getWorkFilePath,
+  removeWorkFolder,
 } from '../../../core/text/shell/backup-files.ts'
 import { prependDryRun } from './dry-run/dry-run.ts'
 
@@ -81,8 +86,12 @@ export const findDeployedEtcdMinor = ({ deployedEtcd }: RunbookContext): string 
 export const etcdProcedures: BackupProcedures = {
   backUp(context, saveValuesCommands) {
     const access = findEtcdAccess(context)
-    const etcdMinor = access?.deployedContainer && findDeployedEtcdMinor(context)
-    return access ? buildEtcdBackupBlocks(access, saveValuesCommands, etcdMinor) : []
+    if (!access) return []
+    const script = prependShellCheck(
+      buildUnfinishedRestoreCheck(context),
+      buildEtcdBackupScript(access, saveValuesCommands),
+    )
+    return buildEtcdBackupBlocks(access, script, access.deployedContainer && findDeployedEtcdMinor(context))
   },
   restore(context) {
     if (context.topology.store === 'deployed-etcd') {
@@ -90,21 +99,20 @@ export const etcdProcedures: BackupProcedures = {
       return blocks.length > 0 ? [buildBackupNamePrompt(), ...blocks] : []
     }
     const instructions = runbookBlock.text(t`Restore your etcd cluster from the backup, with its own tools.`)
-    const backupChecks = [
+    const checks = [
       buildTrialRestore(backupToRestoreVariable),
       requireNonEmptyBackup(backupToRestoreVariable),
     ]
-    return buildManualRestoreBlocks(context, instructions, backupChecks)
+    return buildManualRestoreBlocks(context, { instructions, checks })
   },
 }
 
 /** Returns the instructions to save a snapshot of one member, which also works without a quorum. */
 export function buildEtcdBackupBlocks(
   access: EtcdAccess,
-  saveValuesCommands: readonly PrintedCommand[] = [],
+  backupScript = buildEtcdBackupScript(access, []),
   etcdMinor?: string,
 ): readonly RunbookBlock[] {
-  const backupScript = buildEtcdBackupScript(access, saveValuesCommands)
   return [
     runbookBlock.text(describeEtcdPrograms(etcdMinor)),
     ...buildEtcdCertificatesPrompt(access),
@@ -154,12 +162,20 @@ function buildTrialRestore(snapshotFile: ShellWord): PrintedCommand {
  * commands.
  */
 export function buildDeployedRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
-  const restore = buildDeployedRestore(context)
+  const restore = buildDeployedRestore(context, { beforeCopy: [], beforeSwap: [beginDataChange] })
   if (!restore) return []
+  const { etcd } = restore
   const restoreScript = runWithWorkFolder(
     ...restore.unpackCommands,
-    ...buildStopControlPlaneForRestore(context),
-    ...restore.replaceDataCommands,
+    ...buildStopForRestore(context, {
+      etcd,
+      claims: listMemberClaims(etcd),
+      onExit: [removeWorkFolder],
+      beforeUndo: restore.discardCopyCommands,
+    }),
+    ...restore.copyCommands,
+    ...buildStartEtcdAfterRestore(context, etcd),
+    restore.healthCheck,
     ...buildStartControlPlaneAfterRestore(context),
   )
   return [
@@ -171,11 +187,14 @@ export function buildDeployedRestoreBlocks(context: RunbookContext): readonly Ru
   ]
 }
 
-/**
- * Returns the parts of that restore, or null.
- * @param guards run before each change
- */
-export function buildDeployedRestore(context: RunbookContext, guards: readonly PrintedCommand[] = []) {
+/** Commands that run for each member: before its new data is copied, and before that replaces the old. */
+interface MemberHooks {
+  readonly beforeCopy: readonly PrintedCommand[]
+  readonly beforeSwap: readonly PrintedCommand[]
+}
+
+/** Returns the parts of that restore, or null. */
+export function buildDeployedRestore(context: RunbookContext, hooks: MemberHooks) {
   const etcdWorkload = context.deployedEtcd
   if (!etcdWorkload) return null
   const storage = findMemberStorage(etcdWorkload)
@@ -186,22 +205,23 @@ export function buildDeployedRestore(context: RunbookContext, guards: readonly P
 
   // The helper pods differ only in their claim, and run one after the other.
   const [firstClaim = ''] = listMemberClaims(etcdWorkload)
+  const helperPod = buildHelperPod(context, etcdWorkload, firstClaim, storage.dataFolder)
   return {
-    dryRun: buildHelperPod(context, etcdWorkload, firstClaim, storage.dataFolder).dryRun,
+    etcd: etcdWorkload,
+    dryRun: helperPod.dryRun,
     // First, the snapshot is unpacked into a data folder for each pod, which proves that it is intact. The
     // next command proves that it has data. Only then is anything stopped.
     unpackCommands: [
       buildLoopOverWords('member', pods, buildUnpackCommand(etcdWorkload)),
       requireNonEmptyBackup(backupToRestoreVariable),
     ],
-    replaceDataCommands: [
-      ...guards,
-      ...buildStopWorkloadCommands(context, etcdWorkload),
-      ...buildCopyToVolumeCommands(context, etcdWorkload, storage, guards),
-      ...guards,
-      ...buildStartWorkloadCommands(context, etcdWorkload),
-      etcdctl(getDeployedEtcdAccess(context, etcdWorkload), 'endpoint health', ['--cluster']),
+    copyCommands: buildCopyToVolumeCommands(context, etcdWorkload, storage, hooks),
+    // A part of a copy may have filled the volume. The pod may never have started.
+    discardCopyCommands: [
+      shellCode`${buildRemoveCopyCommand(helperPod, storage)} 2>/dev/null || true`,
+      helperPod.deleteCommand,
     ],
+    healthCheck: etcdctl(getDeployedEtcdAccess(context, etcdWorkload), 'endpoint health', ['--cluster']),
   }
 }
 
@@ -260,6 +280,11 @@ function buildRevisionBumpOptions(etcdWorkload: NamedWorkload): readonly ShellOp
   return canBumpRevision ? [['--bump-revision', '1000000000'], ['--mark-compacted']] : []
 }
 
+const getStagingFolder = ({ dataFolder }: MemberStorage): string => `${dataFolder}/restored`
+
+const buildRemoveCopyCommand = (helperPod: TemporaryPod, storage: MemberStorage): PrintedCommand =>
+  helperPod.buildExecCommand(buildExecCommandForImage('busybox', 'rm', '-rf', getStagingFolder(storage)))
+
 /**
  * Builds commands that copy the unpacked data of each pod into its volume, and put it in place only when the
  * copy is complete.
@@ -267,22 +292,22 @@ function buildRevisionBumpOptions(etcdWorkload: NamedWorkload): readonly ShellOp
 function buildCopyToVolumeCommands(
   context: RunbookContext,
   etcdWorkload: NamedWorkload,
-  { claimTemplateName, dataFolder }: MemberStorage,
-  guards: readonly PrintedCommand[],
+  storage: MemberStorage,
+  { beforeCopy, beforeSwap }: MemberHooks,
 ): readonly PrintedCommand[] {
+  const { claimTemplateName, dataFolder } = storage
   const claimName = concatShellWords(`${claimTemplateName}-`, podNameVariable)
   const helperPod = buildHelperPod(context, etcdWorkload, claimName, dataFolder)
   // `$member` is the name of the pod, and `member` is etcd's subfolder.
   const unpackedFolder = toInputFileArgument(getWorkFilePath('$member/member'))
-  const stagingFolder = `${dataFolder}/restored`
   const copyLoop = buildLoopOverWords(
     'member',
     etcdWorkload.pods,
-    ...guards,
+    ...beforeCopy,
     ...helperPod.startCommands,
-    helperPod.buildExecCommand(buildExecCommandForImage('busybox', 'rm', '-rf', stagingFolder)),
-    helperPod.buildUploadCommand(unpackedFolder, stagingFolder),
-    ...guards,
+    buildRemoveCopyCommand(helperPod, storage),
+    helperPod.buildUploadCommand(unpackedFolder, getStagingFolder(storage)),
+    ...beforeSwap,
     helperPod.buildExecCommand(buildExecCommandForImage('busybox', 'sh', '-ec', swapDataScript, dataFolder)),
   )
   return [copyLoop, helperPod.deleteCommand]

@@ -9,15 +9,18 @@ import { chaptersOf, storePrograms } from './stand-ins.fixture.ts'
 
 /**
  * A control plane whose state is in files. `served` gets the content of `store` whenever a pod starts, and
- * `faults` lists what has cost data. A pod that is scaled down keeps running until a command waits for it.
+ * `faults` lists what has cost data. A pod that is scaled down keeps running until a command waits for it,
+ * and none starts while there is a `gate`.
  */
 const controlPlane = `
-  for name_ in replicas paused restoring mark; do read -r "$name_" < "$name_" || :; done
+  for name_ in replicas paused restoring mark gate; do read -r "$name_" < "$name_" || :; done
   start() {
+    printf 1 > replicas
+    [ -z "$gate" ] || return 0
     read -r data_ < store || :
     [ -s pod ] || printf "$data_" > served
     case $data_ in old | backup) ;; *) echo 'started on incomplete data' >> faults ;; esac
-    printf running > pod; printf 1 > replicas
+    printf running > pod
   }
   overwrite() {
     [ ! -s pod ] || echo 'written beneath a running pod' >> faults
@@ -29,10 +32,15 @@ const kubectl = `${controlPlane}
     scale*--replicas=0*) printf 0 > replicas ;;
     scale*) start ;;
     'wait pod --for=delete --selector=app=vcluster,'*) [ "$replicas" = 0 ] && printf '' > pod ;;
+    'get pod '*nodeName!=*) [ "$replicas$gate" = 1 ] || printf '' > pod; real cat pod ;;
+    patch*'"$patch":"delete"'*) printf '' > gate ;;
+    patch*schedulingGates*) printf vcluster-wizard/restore > gate ;;
     'delete pod --selector=app=vcluster-snapshot '*) printf '' > restore-pod ;;
     annotate*loft.sh/paused*) option loft.sh/paused "$@" > paused ;;
     annotate*) option vcluster-wizard/restoring "$@" > mark ;;
-    'get statefulset/shop '*annotations*) echo "$replicas,$mark" ;;
+    'get statefulset/shop '*readyReplicas*) echo "$([ ! -s pod ] || echo 1),$mark,$gate" ;;
+    'get statefulset/shop '*annotations*) echo "$replicas,$mark,$gate" ;;
+    'get statefulset/shop '*schedulingGates*) echo "$gate" ;;
     'get statefulset/shop '*) echo "$replicas" ;;
     'get secret/'*) echo 'PRIVATE KEY' ;;
     'delete pvc/'*) overwrite '' ;;
@@ -64,11 +72,11 @@ const programs = {
   ...storePrograms,
   kubectl,
   vcluster,
-  mktemp: 'real mktemp -d ./work.XXXXXX',
+  mktemp: 'real mktemp "$@"',
   systemctl: '[ -s pod ]',
 }
 const blank = Object.fromEntries(
-  'faults paused restoring restore-pod mark cordoned'.split(' ').map((name) => [name, '']),
+  'faults paused restoring restore-pod mark gate cordoned'.split(' ').map((name) => [name, '']),
 )
 const running = {
   FILE: '',
@@ -88,6 +96,7 @@ async function scriptOf(id: string, ...sample: Parameters<typeof chaptersOf>): P
   return commands.filter((text) => !/argo|kubectl apply/.test(text)).join('\n')
 }
 
+const deployment = 'kubectl scale statefulset/shop --replicas=1'
 const shells = ['/bin/zsh', '/bin/bash']
 
 describe.each(shells)('in %s', (shell) => {
@@ -120,7 +129,7 @@ describe.each(shells)('in %s', (shell) => {
       shells.indexOf(shell),
     ),
   )(
-    'a restore of %s on %s is marked while its data is incomplete, and works again %j',
+    'a restore of %s on %s is marked while its data is incomplete, and works again after a deployment %j',
     async (store, CHART, patch) => {
       for (const { files, run, point } of interrupt(await scriptOf('restore', store, CHART, patch), {
         CHART,
@@ -128,6 +137,7 @@ describe.each(shells)('in %s', (shell) => {
         const { store: left = '', mark, replicas } = files()
         const isSafe = ['old', 'backup'].includes(left) || (mark === 'true' && replicas === '0')
         expect(isSafe, `after ${point}`).toBe(true)
+        run({}, deployment)
         expect([run().ok, files()], `after ${point}`).toEqual([
           true,
           { ...running, store: 'backup', served: 'backup' },
@@ -171,20 +181,14 @@ describe.each(shells)('in %s', (shell) => {
         CHART,
       })) {
         const { replicas, ...others } = files()
-        const isLeftOver = (name: string) => !(name in running) && !/^shop-\d+-\d+\./.test(name)
+        const isLeftOver = (name: string) =>
+          !(name in running) && !/vcluster-backups\/shop-\d+-\d+\./.test(name)
         expect([replicas, Object.keys(others).filter(isLeftOver)], `after ${point}`).toEqual(['1', []])
         expect(run({ NOW: '20270110-030001' }).out, `after ${point}`).toMatch(/^Backup: .*030001/m)
         expect(files(), `after ${point}`).toMatchObject(running)
       }
     },
   )
-
-  test('a backup of volumes does not start a control plane whose restore has not finished', async () => {
-    const halfRestored = { ...running, store: '', pod: '', replicas: '0', mark: 'true' }
-    const machine = scratchMachine(halfRestored, programs)
-    const { err } = machine.run(await scriptOf('back-up', {}, '0.36', argoCd), {}, shell)
-    expect([err, machine.files()]).toEqual([expect.stringContaining('has not finished'), halfRestored])
-  })
 
   test('a drain opens its node again', async () => {
     const { commands } = (await chaptersOf('deployed etcd')).chapter('fail-over')

@@ -17,15 +17,16 @@ import {
   isCommand,
   buildShellAssertion,
   pipeCommands,
-  buildFailFastSubshell,
   shellCode,
 } from '../../../core/text/shell/compose.ts'
 import type { NamedWorkload, RunbookContext } from '../runbook-context.ts'
 import { type CommandTarget, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
-import { buildRetainVolumesCommands } from './workload-volumes.ts'
-import { currentTimeWord, runWithWorkFolder } from '../../../core/text/shell/backup-files.ts'
-import { type DryRun, buildDryRunRequest, dryRunOption, prependDryRun } from './dry-run/dry-run.ts'
-import { buildRemoveRestoringMarkCommand, restoringAnnotation } from './restoring-mark.ts'
+import {
+  createBackupsFolder,
+  currentTimeWord,
+  getBackupsPath,
+} from '../../../core/text/shell/backup-files.ts'
+import { type DryRun, buildDryRunRequest, dryRunOption } from './dry-run/dry-run.ts'
 
 // The shell commands that the backup and restore procedures of all backing stores share. A `ShellWord` is one
 // argument of a shell command, which may contain variables.
@@ -42,7 +43,7 @@ export interface BackupProcedures {
   ) => readonly RunbookBlock[]
   /**
    * Before it stops anything, the procedure checks the backup and sets the volumes of workloads to Retain. If
-   * the restore then fails, the control plane stays stopped.
+   * the restore fails once it has begun to change the data, the control plane stays stopped.
    */
   readonly restore: (context: RunbookContext) => readonly RunbookBlock[]
 }
@@ -52,7 +53,7 @@ export interface BackupProcedures {
 export const backupToRestoreVariable = wordWithShellVariables('$BACKUP')
 
 export const buildBackupNamePrompt = (
-  note = t`Replace NAME with the name that the backup printed.`,
+  note = t`Replace NAME with what was printed after "Backup:".`,
 ): RunbookBlock => runbookBlock.command(declarePlaceholderVariable('BACKUP', 'NAME'), note)
 
 /**
@@ -68,7 +69,11 @@ export const buildSaveValuesCommands = (
   assignShellVariable('values', printValuesCommand),
   shellCode`test "$values" != null || values='{}'`,
   assignShellVariable('chart', printChartLabelCommand),
-  assignShellVariable('file', concatShellWords(`${release.name}-`, currentTimeWord, '.values.yaml')),
+  assignShellVariable(
+    'file',
+    concatShellWords(getBackupsPath(''), `${release.name}-`, currentTimeWord, '.values.yaml'),
+  ),
+  createBackupsFolder,
   shellCode`umask 077`,
   buildShellCommand(
     'printf',
@@ -152,23 +157,6 @@ export const buildStartWorkloadCommands = (
   buildWaitForRolloutCommand(target, workload),
 ]
 
-/**
- * Prepares a restore: retains the volumes of workloads, marks the control plane as restoring, and stops it.
- */
-export const buildStopControlPlaneForRestore = (context: RunbookContext): readonly PrintedCommand[] => [
-  ...buildRetainVolumesCommands(context),
-  kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}=true`, [
-    '--overwrite',
-  ]),
-  ...buildStopWorkloadCommands(context, context.controlPlane),
-]
-
-/** Ends a restore: removes the mark, and starts the control plane. */
-export const buildStartControlPlaneAfterRestore = (context: RunbookContext): readonly PrintedCommand[] => [
-  buildRemoveRestoringMarkCommand(context),
-  ...buildStartWorkloadCommands(context, context.controlPlane),
-]
-
 export const buildCreateObjectCommand = (
   target: CommandTarget,
   objectJson: ShellWord,
@@ -236,46 +224,4 @@ export function toJsonWordWithVariables(object: Json, ...variables: readonly She
     parts.push(variables[slotIndex] ?? '', textAfterSlot)
   }
   return concatShellWords(...parts)
-}
-
-/**
- * Returns the instructions for a store whose restore commands are not known here: stop the control plane,
- * restore by hand, and start it again.
- * @param checks commands that verify the chosen backup, which may use the work folder
- */
-export const buildManualRestoreBlocks = (
-  context: RunbookContext,
-  instructions: RunbookBlock,
-  checks: readonly PrintedCommand[] = [],
-): readonly RunbookBlock[] => [
-  ...buildCheckAndStopBlocks(context, checks),
-  instructions,
-  runbookBlock.introduction(
-    t`Start the control plane only if the restore had no error. With an empty store, it deletes all workloads:`,
-  ),
-  runbookBlock.titledCommand(t`Start the control plane`, buildStartControlPlaneAfterRestore(context)),
-]
-
-/** Stops the control plane after the checks of the backup. Without checks, the user is asked to check it. */
-function buildCheckAndStopBlocks(
-  context: RunbookContext,
-  checks: readonly PrintedCommand[],
-): readonly RunbookBlock[] {
-  const stopCommands = buildStopControlPlaneForRestore(context)
-  if (checks.length === 0) {
-    return [
-      runbookBlock.introduction(t`Make sure that the backup is complete, then stop the control plane:`),
-      runbookBlock.titledCommand(
-        t`Stop the control plane`,
-        prependDryRun(context, buildFailFastSubshell(...stopCommands)),
-      ),
-    ]
-  }
-  return [
-    buildBackupNamePrompt(),
-    runbookBlock.titledCommand(
-      t`Check the backup, and stop the control plane`,
-      prependDryRun(context, runWithWorkFolder(...checks, ...stopCommands)),
-    ),
-  ]
 }

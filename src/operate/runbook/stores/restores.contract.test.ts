@@ -34,12 +34,14 @@ describe('a restore of deployed etcd', () => {
     const { calls } = machine.run((await chaptersOf('deployed etcd')).restore.script, { NOW: '1' })
     expect(machine.files()).toEqual({ ...restored, ...inVolumes('member.before-1', 'current', [0, 1]) })
     expect(scaled(calls)).toEqual(['shop=0', 'shop-etcd=0', 'shop-etcd=3', 'shop=3'])
-    const verbs = calls.flatMap((call) => /^kubectl (\w+)/.exec(call)?.[1] ?? [])
+    const verbs = calls.flatMap((call) => /^kubectl (?!get )(\w+)/.exec(call)?.[1] ?? [])
     expect(verbs.join(' ')).toMatch(
-      /^get annotate (scale wait ){2}(delete run wait exec cp exec ){3}delete scale rollout exec annotate scale rollout$/,
+      /^annotate (patch scale ){2}(delete run wait exec cp exec ){3}delete delete scale rollout exec delete annotate scale rollout$/,
     )
     expect(calls.join('\n')).toContain('etcdctl endpoint health --cluster')
-    expect(calls.filter((call) => /^kubectl delete(?!.* --ignore-not-found)/.test(call))).toEqual([])
+    expect(
+      calls.filter((call) => /^kubectl delete(?!.* --(?:ignore-not-found|selector))/.test(call)),
+    ).toEqual([])
     const peer = 'https://shop-etcd-2.shop-etcd-headless.team:2380'
     expect(calls.findLast((call) => call.startsWith('etcdutl'))).toMatch(
       new RegExp(

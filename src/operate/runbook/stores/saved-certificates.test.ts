@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scratchMachine, type Texts } from '../../../core/text/shell/scratch-machine.setup.ts'
+import { backupsInHome, scratchMachine, type Texts } from '../../../core/text/shell/scratch-machine.setup.ts'
 import { chaptersOf } from './stand-ins.fixture.ts'
 
 /** The file `secret` stands for the Secret in the host cluster, which has one pod with `POD_LABELS`. */
@@ -7,6 +7,7 @@ const programs = {
   expr: 'real expr "$@"',
   kubectl: `
     case "$*" in
+      *--filename=[!-]*,*) return 1 ;;
       config*) echo "\${CURRENT-CONTEXT}" ;;
       'get sts,'*) echo statefulset/shop ;;
       'get secret/'*) real cat secret ;;
@@ -25,23 +26,23 @@ const programs = {
       patch*creationTimestamp*) echo 2027-01-01T00:00:00Z ;;
       patch*.data.sa*) echo "\${KEY-key}" ;;
       patch*jsonpath* | patch*'"ownerReferences":null'*) printf 'ca.key: old' ;;
-      create* | replace*) real cp "$(option --filename "$@")" secret ;;
+      create* | replace*) real cat > secret ;;
     esac`,
 }
 
 async function putBack(secret: string, variables: Texts = {}) {
   const { all } = (await chaptersOf({})).chapter('lost-namespace')
-  const machine = scratchMachine({ secret }, programs)
-  return {
-    ...machine.run(all.filter((text) => text.includes('CERTIFICATES')).join('\n'), variables),
-    files: machine.files(),
-  }
+  const machine = scratchMachine({ secret, 'a, b': '' }, programs)
+  const script = all.filter((text) => text.includes('CERTIFICATES')).join('\n')
+  const result = machine.run(script.replace("'FILE'", "'a, b'"), variables)
+  const { 'a, b': _, ...files } = machine.files()
+  return { ...result, files }
 }
 
 test('certificates are saved privately, and a failed save keeps the earlier file', async () => {
   const script = (await chaptersOf({})).backUp.all.at(-1) ?? ''
   const machine = scratchMachine({ secret: 'ca.key: old' }, programs)
-  const file = 'shop-20270110-030000.certs.yaml'
+  const file = `${backupsInHome}/shop-20270110-030000.certs.yaml`
   expect(machine.run(script).out).toBe(`Certificates: ${file}\n`)
   expect(machine.permissions(file)).toBe('600')
   expect(machine.run(`: > secret\n${script}`, { NOW: 'later' }).ok).toBe(false)
@@ -51,7 +52,7 @@ test('certificates are saved privately, and a failed save keeps the earlier file
 test.each([
   ['', {}],
   ['ca.key: old', {}],
-  ['ca.key: new', { 'shop-20270110-030000.replaced-certs.yaml': 'ca.key: new' }],
+  ['ca.key: new', { [`${backupsInHome}/shop-20270110-030000.replaced-certs.yaml`]: 'ca.key: new' }],
 ])('certificates are put back over %j', async (secret, copies) => {
   expect((await putBack(secret)).files).toEqual({ secret: 'ca.key: old', ...copies })
 })

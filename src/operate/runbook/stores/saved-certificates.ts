@@ -4,9 +4,9 @@ import {
   type CommandPart,
   concatShellWords,
   type PrintedCommand,
+  redirectFromFile,
   redirectToFile,
   type ShellWord,
-  toInputFileArgument,
   wordWithShellVariables,
 } from '../../../core/text/shell/command.ts'
 import {
@@ -35,7 +35,7 @@ import {
 // The commands that save the Secret with the certificates of a virtual cluster, and put it back after its
 // namespace was deleted or its release uninstalled. Kubeconfigs and tokens are only valid with its keys.
 
-const savedFile = toInputFileArgument(wordWithShellVariables('$CERTIFICATES'))
+const savedFile = wordWithShellVariables('$CERTIFICATES')
 const authorityOutput = String.raw`jsonpath={.data.ca\.crt}`
 
 /** The saved Secret names the old Service as its owner, so Kubernetes would delete it within seconds. */
@@ -73,7 +73,7 @@ export function buildPutCertificatesBackBlocks(context: RunbookContext): readonl
     runbookBlock.titledCommand(
       t`Put the certificates back`,
       prependShellCheck(buildRemainsExistGuard(findNamespaceCommand, 'namespace'), script),
-      t`Certificates that the block replaces are saved in a file: keep it out of Git.`,
+      t`Certificates that the block replaces are saved in a file.`,
     ),
     runbookBlock.introduction(
       t`Only if it printed "Replaced:", because a new installation was running already:`,
@@ -140,15 +140,15 @@ function buildNotInUseCheck(context: RunbookContext): readonly PrintedCommand[] 
 /** `replace --force` would delete the current Secret before the API server has accepted the saved one. */
 function buildWriteSecretCommands(context: RunbookContext): readonly PrintedCommand[] {
   const file = getWorkFilePath('saved.yaml')
-  const fileOption = ['--filename', toInputFileArgument(file)] as const
-  const create = indentCommands([kubectl(context, 'create', fileOption)])
+  const input = [['--filename', '-'], redirectFromFile(file)] as const
+  const create = indentCommands([kubectl(context, 'create', ...input)])
   const replace = indentCommands([
     ...buildSaveCertificatesCommands(context.config.release, {
       extension: '.replaced-certs.yaml',
       label: 'Replaced',
       kubeContext: context.context,
     }),
-    kubectl(context, 'replace', fileOption),
+    kubectl(context, 'replace', ...input),
   ])
   return [
     buildReadFileCommand('yaml', redirectToFile(file)),
@@ -170,7 +170,8 @@ function buildReadFileCommand(output: ShellWord, ...parts: readonly CommandPart[
   return buildShellCommand(
     'kubectl patch',
     ['--local'],
-    ['--filename', savedFile],
+    ['--filename', '-'],
+    redirectFromFile(savedFile),
     ['--type', 'merge'],
     ['--patch', output === 'yaml' ? detachPatch : '{}'],
     ['--output', output],

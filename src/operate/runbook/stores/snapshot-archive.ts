@@ -13,6 +13,7 @@ import {
   buildShellAssertion,
   pipeCommands,
 } from '../../../core/text/shell/compose.ts'
+import { backupsFolder } from '../../../core/text/shell/backup-files.ts'
 import { type RunbookBlock, runbookBlock } from '../write.ts'
 import { incompleteBackupMessage, requireNonEmptyBackup } from './procedure.ts'
 
@@ -59,7 +60,7 @@ export function buildArchiveCheckCommands({
 }
 
 export const describeOciDownload = (): string =>
-  t`To download from a registry, run "oras pull ADDRESS", without oci:// in the address. It writes a file named etcd.`
+  t`A snapshot contains all Secrets, so download it into ${backupsFolder}. For a registry, run "oras pull ADDRESS" in that folder, without oci:// in the address. It writes a file named etcd.`
 
 /** Returns the instructions to download a new snapshot, and check that it is complete. */
 export function buildArchiveCheckBlocks(expectedContent: ExpectedContent): readonly RunbookBlock[] {

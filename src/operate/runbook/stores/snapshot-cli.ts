@@ -48,9 +48,11 @@ export interface SnapshotCli {
  */
 export function buildTakeSnapshotBlocks(
   cli: SnapshotCli,
+  checks: readonly PrintedCommand[] = [],
   saveValuesCommands: readonly PrintedCommand[] = [],
 ): readonly RunbookBlock[] {
   const snapshotScript = buildFailFastSubshell(
+    ...checks,
     ...buildSetUrlCommands(cli.releaseName),
     ...buildCreateAndWaitCommands(cli),
     buildPrintBackupNameCommand(),

@@ -72,8 +72,8 @@ test('a restore labels a claim only if the StatefulSet has created one', async (
   const [own, given] = [await factsOf({}), await factsOf('SQLite on a given claim')]
   const claimCalls = (blocks: readonly RunbookBlock[]) =>
     listProgramCalls(blocks).flatMap(({ args }) => (args[1]?.startsWith('pvc/') ? args.join(' ') : []))
-  expect(claimCalls(restore(own)).slice(-2)).toEqual(['get pvc/data-shop-0', 'patch pvc/data-shop-0'])
-  expect(claimCalls(restore(given))).toEqual([])
+  expect(claimCalls(restore(own)).join()).toContain('get pvc/data-shop-0,patch pvc/data-shop-0')
+  expect(claimCalls(restore(given))).toEqual(['get pvc/mine'])
   expect(run(restore(own)).calls).toContain(
     'kubectl get pvc/data-shop-0 --ignore-not-found --output=name --namespace=team',
   )

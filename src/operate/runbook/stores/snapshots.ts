@@ -21,9 +21,9 @@ import {
   backupToRestoreVariable,
   buildCreateObjectCommand,
   buildScaleWorkloadCommand,
-  buildStartControlPlaneAfterRestore,
-  buildStopControlPlaneForRestore,
 } from './procedure.ts'
+import { buildUnfinishedRestoreCheck } from './restoring-mark.ts'
+import { buildStartControlPlaneAfterRestore, buildStopForRestore } from './stop-for-restore.ts'
 import {
   buildArchiveCheckBlocks,
   buildSnapshotAddressPrompt,
@@ -44,7 +44,7 @@ import {
   firstMinorWithOptionsSecret,
   snapshotPodLabel,
 } from './dry-run/pod-models.ts'
-import { buildFirstClaim, buildLostClaimDryRun } from './volumes.ts'
+import { buildFirstClaim, buildLostClaimDryRun, listStoreClaims } from './volumes.ts'
 
 // The runbook's commands to back up and restore with `vcluster snapshot` and `vcluster restore`. They apply
 // to SQLite and embedded etcd, whose data is in the pods of the control plane.
@@ -59,7 +59,11 @@ const snapshotSelector = `app=${snapshotPodLabel}`
 export const snapshotProcedures: BackupProcedures = {
   backUp: (context, saveValuesCommands) => [
     runbookBlock.text(t`Use a vCluster CLI of the same minor version as the chart.`),
-    ...buildTakeSnapshotBlocks(getSnapshotCli(context), saveValuesCommands),
+    ...buildTakeSnapshotBlocks(
+      getSnapshotCli(context),
+      [buildUnfinishedRestoreCheck(context)],
+      saveValuesCommands,
+    ),
     ...buildArchiveCheckBlocks({ expectsSyncerMappings: hasSyncerMappingsInSnapshot(context) }),
   ],
   restore: (context) => [
@@ -144,7 +148,7 @@ function buildRestoreScript(context: RunbookContext): PrintedCommand {
     ...buildLabelFirstClaimCommands(context),
     // We cannot rely on the CLI to stop the control plane. After an interrupted restore, the CLI skips that
     // step, and replaces the data while the pod still runs (measured with 0.36.1).
-    ...buildStopControlPlaneForRestore(context),
+    ...buildStopForRestore(context, { claims: listStoreClaims(context) }),
     buildDeleteEarlierRestoreCommand(context),
     ...buildCliRestoreCommands(context, backupToRestoreVariable),
     ...buildStartControlPlaneAfterRestore(context),
@@ -220,7 +224,8 @@ export function buildCliRestoreCommands(
 ): readonly PrintedCommand[] {
   const pausedAnnotation = buildPausedAnnotationCommands(context)
   const stopCommand = buildScaleWorkloadCommand(context, context.controlPlane, 0)
-  // A failing command exits the script, and the shell then runs the commands of this trap.
+  // A failing command exits the script, and the shell then runs the commands of this trap. It replaces the
+  // one that undoes the stop.
   const setFailureTrap = buildExitTrap(stopCommand, ...pausedAnnotation.remove)
   const clearFailureTrap = shellCode`trap - EXIT`
   return [

@@ -12,7 +12,8 @@ const programs = {
     case "$*" in
       config*) echo CONTEXT ;;
       'get sts,'*) echo pod/shop-0 ;;
-      'get statefulset/'*) echo "\${STATE-1,}" ;;
+      'get statefulset/'*) echo "\${STATE-1,,}" ;;
+      *..deletionTimestamp*) echo "\${DELETED-}" ;;
       'get pvc/'*) echo "\${CLAIM-Bound}" ;;
       'wait pod/shop-restore '*) test -z "\${NO_IMAGE:-}" ;;
       exec*--stdin*) real cat > data/restore.tar.gz ;;
@@ -50,9 +51,9 @@ test('the checked file is restored with an image from the mirror, and then remov
 
 test('a lost claim is created only after the control plane has stopped', async () => {
   const { ok, calls, out } = await restore({ CLAIM: '' })
-  expect([ok, calls.match(/wait pod |create --|run shop/g)]).toEqual([
+  expect([ok, calls.match(/get pod .*nodeName|create --|run shop/g)]).toEqual([
     true,
-    ['wait pod ', 'create --', 'run shop'],
+    [expect.stringContaining('get pod'), 'create --', 'run shop'],
   ])
   expect(out).toContain('"name":"data-shop-0","labels":{"app":"vcluster","release":"shop"}')
 })
@@ -62,9 +63,10 @@ test.each<[Texts, advice: string, replicas: string]>([
   [{ KEYS: '' }, 'Choose another one', ''],
   [{ FREE: '300' }, 'Expand its claim', '0,1'],
   [{ NO_IMAGE: 'yes' }, 'Provide its image', '0,1'],
-  [{ NO_IMAGE: 'yes', STATE: '1,true' }, 'Provide its image', '0'],
-  [{ NO_IMAGE: 'yes', STATE: ',' }, 'Provide its image', '0'],
-  [{ NO_IMAGE: 'yes', CLAIM: 'Bound2027-01-01T00:00:00Z' }, 'Provide its image', '0'],
+  [{ NO_IMAGE: 'yes', STATE: '1,true,' }, 'Provide its image', '0'],
+  [{ NO_IMAGE: 'yes', STATE: ',,' }, 'Provide its image', '0'],
+  [{ NO_IMAGE: 'yes', DELETED: '2027-01-01T00:00:00Z' }, 'Provide its image', '0'],
+  [{ NO_IMAGE: 'yes', CLAIM: '' }, 'Provide its image', '0'],
 ])('%j changes no data, says "%s", and scales to "%s"', async (variables, advice, replicas) => {
   const result = await restore(variables)
   expect([result.ok, result.replicas, result.volume]).toEqual([false, replicas, { store: 'current' }])

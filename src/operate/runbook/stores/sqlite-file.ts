@@ -8,7 +8,6 @@ import {
 } from '../../../core/text/shell/command.ts'
 import {
   assignShellVariable,
-  buildExitTrap,
   buildFailFastSubshell,
   buildShellAssertion,
   chainCommands,
@@ -21,9 +20,6 @@ import { buildHelperPod } from './helper-pod.ts'
 import {
   backupToRestoreVariable,
   buildCreateObjectCommand,
-  buildScaleWorkloadCommand,
-  buildStartControlPlaneAfterRestore,
-  buildStopControlPlaneForRestore,
   incompleteBackupMessage,
   type TemporaryPod,
 } from './procedure.ts'
@@ -42,7 +38,11 @@ import {
   buildReadClaimStateCommand,
   listStoreClaims,
 } from './volumes.ts'
-import { buildReadRestoreStateCommand, buildRemoveRestoringMarkCommand } from './restoring-mark.ts'
+import {
+  beginDataChange,
+  buildStartControlPlaneAfterRestore,
+  buildStopForRestore,
+} from './stop-for-restore.ts'
 import { prependDryRun } from './dry-run/dry-run.ts'
 
 // Restores SQLite from a file on the user's machine, by way of the volume of the control plane. The files of
@@ -69,8 +69,7 @@ export function buildSqliteFileRestoreBlocks(context: RunbookContext): readonly 
   const script = buildFailFastSubshell(
     ...fileChecks,
     ...buildLabelFirstClaimCommands(context),
-    ...buildRestartTrapCommands(context, claimName, helperPod),
-    ...buildStopControlPlaneForRestore(context),
+    ...buildStopForRestore(context, { claims: [claimName], onExit: [helperPod.deleteCommand] }),
     buildDeleteEarlierRestoreCommand(context),
     // Only now, because a waiting control plane would start on the empty volume.
     ...buildRecreateClaimCommands(context, claimName),
@@ -106,38 +105,16 @@ export function buildSqliteFileRestoreBlocks(context: RunbookContext): readonly 
   ]
 }
 
-/**
- * A missing image or a full volume shows only once the control plane has stopped. This trap ends that outage,
- * if the control plane was ready, no earlier restore is unfinished, and the claim stays.
- */
-function buildRestartTrapCommands(
-  context: RunbookContext,
-  claimName: string,
-  helperPod: TemporaryPod,
-): readonly PrintedCommand[] {
-  const { controlPlane } = context
-  const restart = chainCommands(
-    buildRemoveRestoringMarkCommand(context),
-    buildScaleWorkloadCommand(context, controlPlane, controlPlane.replicas),
-  )
-  return [
-    buildReadRestoreStateCommand(context, '.status.readyReplicas'),
-    buildReadClaimStateCommand(context, claimName),
-    buildExitTrap(
-      helperPod.deleteCommand,
-      shellCode`if test "$state,$claim" = 1,,Bound; then ${restart}; fi`,
-    ),
-  ]
-}
-
 function buildRecreateClaimCommands(context: RunbookContext, claimName: string): readonly PrintedCommand[] {
   const claimRef = `pvc/${claimName}`
   const waitForDeletion = kubectl(context, 'wait', claimRef, ['--for', 'delete'], ['--timeout', '5m'])
   const existsTest = shellCode`test -n "$found"`
   const claim = buildFirstClaim(context)
   return [
+    buildReadClaimStateCommand(context, claimName),
     shellCode`case "$claim" in *Z) ${waitForDeletion} ;; esac`,
     assignShellVariable('found', buildGetIfExistsCommand(context, claimRef, 'name')),
+    shellCode`${existsTest} || ${beginDataChange}`,
     claim
       ? shellCode`${existsTest} || ${buildCreateObjectCommand(context, JSON.stringify(claim))}`
       : buildShellAssertion(

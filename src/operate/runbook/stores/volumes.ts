@@ -9,7 +9,6 @@ import {
   indentCommands,
   buildLoopOverWords,
   buildExitTrap,
-  buildShellAssertion,
   buildFailFastSubshell,
   shellCode,
 } from '../../../core/text/shell/compose.ts'
@@ -22,12 +21,9 @@ import {
   buildBackupNamePrompt,
   jsonVariableSlot,
   toJsonWordWithVariables,
-  buildManualRestoreBlocks,
   formatRestoreRetryNote,
   buildScaleWorkloadCommand,
-  buildStartControlPlaneAfterRestore,
   buildStartWorkloadCommands,
-  buildStopControlPlaneForRestore,
   buildStopWorkloadCommands,
   buildCreateObjectCommand,
 } from './procedure.ts'
@@ -35,7 +31,13 @@ import {
   buildSetBackupNameCommand,
   buildPrintBackupNameCommand,
 } from '../../../core/text/shell/backup-files.ts'
-import { buildReadRestoreStateCommand, unfinishedRestoreMessage } from './restoring-mark.ts'
+import { buildManualRestoreBlocks } from './manual-restore.ts'
+import { buildUnfinishedRestoreCheck } from './restoring-mark.ts'
+import {
+  beginDataChange,
+  buildStartControlPlaneAfterRestore,
+  buildStopForRestore,
+} from './stop-for-restore.ts'
 import { type DryRun, buildDryRunRequest, dryRunOption, prependDryRun } from './dry-run/dry-run.ts'
 import { buildPrintClaimUsageCommand } from './dry-run/freed-quota.ts'
 
@@ -75,7 +77,7 @@ function buildBackupBlocks(
   )
   const backupScript = buildFailFastSubshell(
     snapshotSupportCheck,
-    ...buildUnfinishedRestoreCheck(context),
+    buildUnfinishedRestoreCheck(context),
     buildSetBackupNameCommand('backup-'),
     restartOnExitTrap,
     ...buildStopWorkloadCommands(context, controlPlane),
@@ -115,7 +117,11 @@ function buildRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
     const instructions = runbookBlock.text(
       t`Delete the PersistentVolumeClaim ${dataVolume.name}, and create one with the same name, size and class that has the VolumeSnapshot of the backup as its dataSource.`,
     )
-    return buildManualRestoreBlocks(context, instructions, [snapshotsReadyCheck])
+    return buildManualRestoreBlocks(context, {
+      instructions,
+      checks: [snapshotsReadyCheck],
+      claims: claimNames,
+    })
   }
   const hasClaimPerPod = dataVolume?.kind === 'claims'
   if (!hasClaimPerPod || claimNames.length === 0) return []
@@ -131,7 +137,8 @@ function buildRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
   )
   const restoreScript = buildFailFastSubshell(
     snapshotsReadyCheck,
-    ...buildStopControlPlaneForRestore(context),
+    ...buildStopForRestore(context, { claims: claimNames }),
+    beginDataChange,
     replaceClaimsLoop,
     ...buildStartControlPlaneAfterRestore(context),
   )
@@ -143,17 +150,6 @@ function buildRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
       prependDryRun(context, restoreScript, [{ commands: [dryRunLoop] }]),
       formatRestoreRetryNote(),
     ),
-  ]
-}
-
-/**
- * Builds commands that fail if a restore has not finished. A backup always ends by starting the control
- * plane, which must not happen on a half-restored volume.
- */
-function buildUnfinishedRestoreCheck(context: RunbookContext): readonly PrintedCommand[] {
-  return [
-    buildReadRestoreStateCommand(context),
-    buildShellAssertion(shellCode`test "$state" != 0,true`, unfinishedRestoreMessage),
   ]
 }
 

@@ -11,6 +11,7 @@ import {
   type ShellWord,
   formatShellWord,
 } from '../../../text/shell/command.ts'
+import { createBackupsFolder, getBackupsPath } from '../../../text/shell/backup-files.ts'
 import { joinCommandLines, chainCommands, shellCode } from '../../../text/shell/compose.ts'
 import {
   type ChartVersionOrDetails,
@@ -174,15 +175,18 @@ function buildJoinSteps({ controlPlaneCount, workerCount }: MachinePlan): readon
   return steps
 }
 
+const kubeconfigFile = getBackupsPath('MACHINE.kubeconfig.yaml')
+
 const buildConnectStep = (): HostlessStep => ({
   id: 'connect',
   title: t`Connect from your computer`,
   commands: joinCommandLines(
-    buildShellCommand('scp', `root@MACHINE:${standaloneDataFolder}/kubeconfig.yaml`, '.'),
+    createBackupsFolder,
+    buildShellCommand('scp', `root@MACHINE:${standaloneDataFolder}/kubeconfig.yaml`, kubeconfigFile),
     buildShellCommand(
       'kubectl get',
       'nodes',
-      ['--kubeconfig', 'kubeconfig.yaml'],
+      ['--kubeconfig', kubeconfigFile],
       ['--server', 'https://MACHINE:8443'],
     ),
   ),

@@ -121,7 +121,7 @@ const programs: Texts = {
   kubectl,
   helm,
   cksum: 'real cksum',
-  mktemp: `${count}; real mkdir "work.$count_" && echo "./work.$count_"`,
+  mktemp: `${count}; real mkdir "\${2%.*}.$count_" && echo "\${2%.*}.$count_"`,
   date: `${count}; echo "$count_"`,
 }
 

@@ -10,7 +10,7 @@ import { assignShellVariable, buildShellAssertion, shellCode } from '../../../..
 import type { RunbookContext } from '../../runbook-context.ts'
 import { kubectl } from '../../write.ts'
 import { dryRunOption } from '../dry-run/dry-run.ts'
-import { restoringAnnotation } from '../restoring-mark.ts'
+import { restoreGate, restoringAnnotation, unfinishedRestoreMessage } from '../restoring-mark.ts'
 
 // On an empty etcd, the control plane deletes all workloads. During a rebuild, it therefore has a scheduling
 // gate: Helm resets the replicas with each deployment, but leaves a gate alone that is not in the chart.
@@ -26,8 +26,18 @@ const gateNames = '{.spec.template.spec.schedulingGates[*].name}'
  */
 const runLabel = 'vcluster-wizard/rebuild'
 
-/** A run leaves these shell variables to the next, in one annotation and separated by commas. */
-const savedVariables = ['old_revision', 'old_replicas', 'was_suspended', 'old_volumes', 'expected', 'BACKUP']
+/**
+ * A run leaves these shell variables to the next, in one annotation and separated by commas. `snapshot` is the
+ * name of a file without its folder, because the next run may have another home.
+ */
+const savedVariables = [
+  'old_revision',
+  'old_replicas',
+  'was_suspended',
+  'old_volumes',
+  'expected',
+  'snapshot',
+]
 const stateAnnotation = 'vcluster-wizard/rebuild-state'
 
 const toPointer = (field: string, key: string): string => `/metadata/${field}/${key.replace('/', '~1')}`
@@ -76,6 +86,7 @@ export const buildCheckLockCommands = (context: RunbookContext): readonly Printe
 /** Sets `$last_run`, which is empty unless a rebuild is unfinished. */
 export const buildFindLastRunCommands = (context: RunbookContext): readonly PrintedCommand[] => [
   readLock(context),
+  buildShellAssertion(shellCode`case "$lock" in *${restoreGate}*) false ;; esac`, unfinishedRestoreMessage),
   assignShellVariable('last_run', wordWithShellVariables('${lock%%,*}')),
   buildShellAssertion(
     shellCode`test -n "$last_run" || test "$lock" = ,`,
@@ -83,7 +94,7 @@ export const buildFindLastRunCommands = (context: RunbookContext): readonly Prin
   ),
   buildShellAssertion(
     shellCode`test -z "$last_run" || ${testLockOf('$last_run')}`,
-    `the gate is gone, so the control plane may have run on other data. Only if objects are missing, restore the file at the end of its annotation ${stateAnnotation} as the runbook describes. Then remove its label ${runLabel}.`,
+    `the gate is gone, so the control plane may have run on other data. Only if objects are missing, restore the file at the end of its annotation ${stateAnnotation} from ~/vcluster-backups, as the runbook describes. Then remove its label ${runLabel}.`,
   ),
 ]
 

@@ -84,6 +84,7 @@ test.each<[string, Texts, Texts?]>([
   ['drops scheduling gates', { 'gates-work': '' }],
   ['the host rejects an object', { rejected: 'run' }],
   ['no rebuild is unfinished', { gate: 'vcluster-wizard/restoring' }],
+  ['a restore has not finished', { gate: 'vcluster-wizard/restore' }],
   ['the gate is gone', { run: '7-a' }],
   ['a backup job is running', { active: 'job' }],
   ['does not keep the policy Retain', { 'ignores-retain': 'yes' }],
@@ -189,6 +190,12 @@ test.each([
   ])
 })
 
+test('the snapshot is recorded without its folder, which may have a comma', () => {
+  const { run, readState } = startHost()
+  run(rebuild, failAt('delete statefulset/*foreground*'))
+  expect(readState()['state']).toMatch(/^[^/]*,shop-[^,]+\.db$/)
+})
+
 test('a run that is taken over during its snapshot does not record that', () => {
   const { run, readState } = startHost()
   run(rebuild, { WHEN: 'patch*.db*', THEN: 'put run other' })
@@ -214,7 +221,7 @@ test.each([
   ['other data than the old etcd', 'exec*endpoint health*', 'put "data.$(volume_of 2)" other'],
   ['split into several clusters', 'exec*endpoint health*', 'put alone 2'],
   ['something else has deployed', 'exec*endpoint health*', 'deploy old 2'],
-  ['not in the current directory', 'patch*.db*', 'real rm shop-*.db'],
+  ['final snapshot is missing', 'patch*.db*', 'real rm "$HOME"/*/shop-*.db'],
 ])('the control plane stays locked: %s', (reason, WHEN, THEN) => {
   const { run, readState } = startHost()
   expect([run(rebuild, { WHEN, THEN }).err, readState()]).toMatchObject([

@@ -2,7 +2,7 @@ import {
   buildHelmUpgradeWithOptions,
   buildValuesFileOptions,
 } from '../../../../core/exchange/installers/shared/commands.ts'
-import { runWithWorkFolder } from '../../../../core/text/shell/backup-files.ts'
+import { getBackupsPath, runWithWorkFolder } from '../../../../core/text/shell/backup-files.ts'
 import {
   type PrintedCommand,
   type ShellOption,
@@ -24,7 +24,11 @@ import { findBackupCronJob } from '../backup-job.ts'
 import { buildDryRunCheck, dryRunOption } from '../dry-run/dry-run.ts'
 import { getDeployedEtcdAccess, selectEtcdMember } from '../etcd-access.ts'
 import { buildDeployedRestore, buildEtcdBackupScript, listMemberClaims } from '../etcd.ts'
-import { buildWaitForRolloutCommand } from '../procedure.ts'
+import {
+  buildStartWorkloadCommands,
+  buildStopWorkloadCommands,
+  buildWaitForRolloutCommand,
+} from '../procedure.ts'
 import { buildReserveVolumeCommands, buildRetainVolumesCommands } from '../workload-volumes.ts'
 import * as checks from './checks.ts'
 import {
@@ -56,7 +60,7 @@ export function buildRebuildScript(
   to: checks.EtcdContext,
   valuesFile: string,
 ): PrintedCommand | null {
-  const restore = buildDeployedRestore(to, [checkLock])
+  const restore = buildDeployedRestore(to, { beforeCopy: [checkLock], beforeSwap: [checkLock] })
   if (!restore) return null
   const deploy = (option: ShellOption) =>
     buildHelmUpgradeWithOptions(to.config.release, to.catalog, [
@@ -75,11 +79,19 @@ export function buildRebuildScript(
       'save_snapshot',
       // The backup has a work folder of its own.
       shellCode`name_file="$work/name"; rm -f "$name_file"`,
-      buildEtcdBackupScript(access, [shellCode`echo "$backup" > "$name_file"`]),
-      shellCode`BACKUP=$(cat "$name_file")`,
+      buildEtcdBackupScript(access, [
+        shellCode`echo ${wordWithShellVariables('${backup##*/}')} > "$name_file"`,
+      ]),
+      shellCode`snapshot=$(cat "$name_file")`,
     ),
     defineShellFunction(
       'unpack_snapshot',
+      assignShellVariable('BACKUP', getBackupsPath('$snapshot')),
+      buildShellAssertion(
+        shellCode`test -s "$BACKUP"`,
+        'this file with the final snapshot is missing. Put it there, or go back.',
+        shellCode`echo "$BACKUP" >&2`,
+      ),
       buildLoopOverWords('member', to.deployedEtcd.pods, shellCode`rm -rf "$work/$member"`),
       ...restore.unpackCommands,
     ),
@@ -111,7 +123,7 @@ export function buildRebuildScript(
       shellCode`save_snapshot; unpack_snapshot`,
       ...buildRetainVolumesCommands(from),
       shellCode`retain_claims`,
-      shellCode`BACKUP= expected= old_volumes= was_suspended=`,
+      shellCode`snapshot= expected= old_volumes= was_suspended=`,
       buildLoopOverWords(
         'claim',
         claimRefs,
@@ -126,15 +138,10 @@ export function buildRebuildScript(
     shellCode`stop_control_plane`,
     // Only once, because etcd may be empty in a later run.
     runIf(
-      shellCode`test -z "$BACKUP"`,
+      shellCode`test -z "$snapshot"`,
       buildCheckMembersLoop(from, 'the old members have different data. Go back.'),
       shellCode`save_snapshot`,
       lock.buildRecordSnapshotCommand(from),
-    ),
-    buildShellAssertion(
-      shellCode`test -s "$BACKUP"`,
-      'this file with the final snapshot is not in the current directory. Bring it here, or go back.',
-      shellCode`echo "$BACKUP" >&2`,
     ),
     shellCode`unpack_snapshot; read_release; remove_etcd`,
     buildLoopOverVariable(
@@ -152,7 +159,12 @@ export function buildRebuildScript(
     shellCode`stop_control_plane`,
     // etcd starts empty first, so that its own scheduling rules place the new volumes.
     buildWaitForRolloutCommand(to, to.deployedEtcd),
-    ...restore.replaceDataCommands,
+    checkLock,
+    ...buildStopWorkloadCommands(to, to.deployedEtcd),
+    ...restore.copyCommands,
+    checkLock,
+    ...buildStartWorkloadCommands(to, to.deployedEtcd),
+    restore.healthCheck,
     // A half-restored etcd reports that it is healthy.
     buildCheckMembersLoop(to, 'this member has other data than the old etcd. Run the block again.'),
     ...buildStartCommands(to, to.controlPlane.replicas),
@@ -178,7 +190,7 @@ export function buildWayBackScript(from: checks.EtcdContext): PrintedCommand {
     shellCode`load_variables; stop_control_plane; read_release`,
     shellCode`wanted_revision=$revision`,
     runIf(
-      shellCode`test -n "$BACKUP" || test "$revision" != "$old_revision"`,
+      shellCode`test -n "$snapshot" || test "$revision" != "$old_revision"`,
       assignShellVariable('found', buildReadOldManifests(from)),
       buildLoopOverVariable('volume', 'old_volumes', readPhase(from)),
       shellCode`remove_etcd`,
