@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { restoringAnnotation } from '../operate/runbook/stores/restoring-mark.ts'
+import { restoreGate, restoringAnnotation } from '../operate/runbook/stores/restoring-mark.ts'
 import { type DiagnosisInput, diagnoseInput, loadDiagnosisReferenceData } from './index.ts'
 
 const facts = await loadDiagnosisReferenceData()
@@ -153,6 +153,24 @@ test.each([
   ],
 ])('an unfinished rebuild of etcd is told from a restore and from other gates: %j', (text, isRebuild) => {
   expect(findingOf(text)?.answers[0]?.title).toMatch(isRebuild ? /rebuild of etcd/ : /controller that set/)
+})
+
+const gatedPods = table(
+  'NAME READY STATUS RESTARTS AGE',
+  'blue-0 0/1 SchedulingGated 0 9s',
+  'blue-etcd-0 0/1 SchedulingGated 0 9s',
+)
+const deployedWith = (mark: string) =>
+  describedAtZero(`${restoringAnnotation}: ${mark}`).replace('0 desired', '1 desired')
+
+test.each([
+  `${gatedPods}\n${gates(restoreGate)}`,
+  `${gatedPods}\n${gates(`kueue.x-k8s.io/admission,${restoreGate}`)}`,
+  `${gatedPods}\nschedulingGates:\n- name: ${restoreGate}`,
+  `${gatedPods}\n\n${deployedWith('true')}`,
+  `${gatedPods}\n\n${deployedWith('volumes')}`,
+])('an unfinished restore is recognised after a deployment: %j', (text) => {
+  expect(findingOf(text)?.answers[0]?.title).toContain('A restore has not finished')
 })
 
 const conflicts = (name: (minute: number) => string): string =>

@@ -210,14 +210,19 @@ describe('in a shell', () => {
     () => {
       // Each trial makes one command of a block fail. `kubectl port-forward` is exempt because it runs in the
       // background and is checked with `kill -0`, and `curl` because `sh` gets no script from it and does
-      // nothing. `systemctl is-active` answers by failing, and a dry run stops only at a rejection.
+      // nothing. `systemctl is-active` answers by failing, a dry run stops only at a rejection, and the backup
+      // of an external store does not depend on kubectl.
       const trials = recordCalls().flatMap((calls, index) =>
         calls.length < 2
           ? []
-          : [...new Set(calls.map((call) => lineOf(call).replace(/(?:\.\/work\.|\d{8}-\d{6})[^]*/, '')))]
+          : [...new Set(calls.map((call) => lineOf(call).replace(/(?:\/work\.|\d{8}-\d{6})[^]*/, '')))]
               .filter((line) => !/^(?:kubectl port-forward|curl|rm|systemctl is-active)/.test(line))
               .filter((line) => !/--dry-run=server|kind: Pod/.test(line))
-              .map((line) => ({ line, text: blocks[index] ?? '' })),
+              .map((line) => ({ line, text: blocks[index] ?? '' }))
+              .filter(
+                ({ line, text }) =>
+                  !(line.includes('/restoring') && text.includes('Not checked: whether a restore')),
+              ),
       )
       const groups = trials.map(({ line, text }) => [
         `failing='${line.replaceAll("'", String.raw`'\''`)}'`,
@@ -228,14 +233,17 @@ describe('in a shell', () => {
       expect(results.at(-1)?.map(lineOf)).toEqual(['helm version'])
       const wentOn = trials.flatMap(({ line, text }, index) => {
         const lines = (results[index] ?? []).map(lineOf)
-        const cleanUp = /^ *trap '(?!exit)[^']*/m.exec(text)?.[0].match(/kubectl \w+/g) ?? ['rm -rf']
+        const cleanUp = text
+          .match(/^ *trap '(?!exit)[^']*/gm)
+          ?.join()
+          .match(/kubectl \w+/g) ?? ['rm -rf']
         const later = lines.slice(lines.findIndex((candidate) => candidate.startsWith(line)) + 1)
         return later
           .filter(
             (item) =>
               isChanging(item) &&
               !cleanUp.some((verb) => item.startsWith(verb)) &&
-              !item.startsWith('rm -rf ./work.'),
+              !item.startsWith('rm -rf ./vcluster-backups/work.'),
           )
           .map((item) => `${line} -> ${item}`)
       })

@@ -12,7 +12,13 @@ const lateRank = 'effect-of-another-fault'
  * Matches the annotation that the vCluster CLI or the runbook sets during a restore, with any quotes or
  * separators: `loft.sh/restoring: "true"`.
  */
-const restoringAnnotationPattern = /(?:loft\.sh|vcluster-wizard)\/restoring\W+true/
+const restoringAnnotationPattern = /(?:loft\.sh|vcluster-wizard)\/restoring\W+(?:true|volumes)/
+
+/** Matches the gate of a restore in a manifest. */
+export const restoreGatePattern = /name"?: ?"?vcluster-wizard\/restore\b/
+
+/** Matches the column GATES beside the name of a pod, if it has that gate. */
+const restoreGateRowPattern = /^[\w.-]+ +(?:\S*,)?vcluster-wizard\/restore(?:,\S*)?\s*$/
 
 /**
  * Matches a field that shows that the user has pasted `kubectl describe` for a StatefulSet or Deployment.
@@ -33,6 +39,25 @@ export const unfinishedRebuildCause: Cause = {
     {
       text: 'Run the rebuild again, or its way back. Apply and "plan --rebuild-etcd" print both, from the values before and after.',
     },
+  ],
+}
+
+const switchAgainStep = {
+  text: 'If "Switch to the old data" was interrupted, the annotation says "volumes": run that script again.',
+}
+
+/** After a deployment, the workloads of an unfinished restore have replicas again, but their pods are gated. */
+export const gatedRestoreCause: Cause = {
+  title: 'A restore has not finished',
+  supportingPatterns: [restoreGatePattern, restoringAnnotationPattern],
+  proofPatternForRepairCommands: String.raw`vcluster-wizard/restore\b|${restoringAnnotationPattern.source}`,
+  checkCommand: describeWorkloadCommand,
+  outputIfConfirmed: 'It has the annotation vcluster-wizard/restoring.',
+  warningText:
+    'Do not remove the gate vcluster-wizard/restore: with incomplete data, the control plane deletes the volume claims of workloads.',
+  steps: [
+    switchAgainStep,
+    { text: 'Otherwise run the restore again, which removes the gate.', runbook: 'restore' },
   ],
 }
 
@@ -94,6 +119,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
           {
             text: 'If the control plane has worked since that restore, the annotation is left over: remove it with kubectl annotate, and diagnose again.',
           },
+          switchAgainStep,
           { text: 'Otherwise leave it stopped, and run the restore again.', runbook: 'restore' },
         ],
       },
@@ -107,6 +133,14 @@ export const clusterStateSymptoms: readonly Symptom[] = [
     patterns: [/^[\w.-]+ +vcluster-wizard\/restoring\s*$/],
     meaning: 'A scheduling gate locks the control plane.',
     causes: [unfinishedRebuildCause],
+  },
+  // Source: kubectl 1.34 after a deployment during an interrupted restore.
+  {
+    id: 'gated-for-restore',
+    rankedAs: earlyRank,
+    patterns: [restoreGateRowPattern],
+    meaning: 'A restore has not finished, so its gate holds back the control plane or etcd.',
+    causes: [gatedRestoreCause],
   },
   {
     id: 'endless-conflict',

@@ -195,7 +195,10 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   {
     id: 'backup-stored-with-warning',
     rankedAs: 'early-warning',
-    patterns: [/the backup was stored, but (?:could not be read back|old backups were not deleted)/],
+    patterns: [
+      /the backup was stored, but (?:could not be read back|old backups were not deleted)/,
+      /the backup gets no host tag/,
+    ],
     earlierErrorsToIgnorePattern: copyOrCompareErrorPattern,
     meaning: 'The backup was stored, but the job skipped a later step.',
     causes: [
@@ -216,6 +219,16 @@ export const backupStorageSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Allow s3:ListBucket and s3:DeleteObject, or let a lifecycle rule of the bucket delete them.',
+          },
+        ],
+      },
+      {
+        title: 'The job cannot tag the backup, so another host cluster may delete it',
+        supportingPatterns: [/gets no host tag/],
+        checkCommand: showJobCommand,
+        steps: [
+          {
+            text: 'Allow s3:PutObject for every name in the folder of the backups. The namespace also needs the ConfigMap kube-root-ca.crt.',
           },
         ],
       },
