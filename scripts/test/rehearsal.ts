@@ -7,6 +7,7 @@ import { connectToLab } from './drills/simulator/client.ts'
 import { findProgram, messageOf, outputOf } from './rehearsal/programs.ts'
 import { exitUnrehearsed, type RehearsalEntry, rehearseEntries, stopRequested } from './rehearsal/runner.ts'
 import { scenariosOfDatabases } from './rehearsal/scenarios/database.ts'
+import { deployedRestore, deployedVolumeRestore } from './rehearsal/scenarios/deployment.ts'
 import { diskScenarios } from './rehearsal/scenarios/disks.ts'
 import { scenariosOfEtcd } from './rehearsal/scenarios/etcd.ts'
 import { firstRestore, scenariosOfEveryStore } from './rehearsal/scenarios/every-store.ts'
@@ -132,6 +133,8 @@ for (const dialect of [postgresql, mariadb])
 entries.push(
   ...entriesOf(sqlite, [
     firstRestore,
+    deployedRestore,
+    deployedVolumeRestore,
     ...listLostNamespaceScenarios('sqlite'),
     ...scheduledSqliteScenarios,
     ...stoppedSqliteRestores,

@@ -32,6 +32,8 @@ export interface Release {
   readonly saveValues: (file: string, values: object, chart: string) => Promise<readonly string[]>
   /** Installs or upgrades. */
   readonly apply: (values: object, chart: string) => Promise<void>
+  /** Upgrades with the chart and the values of the last `apply`. */
+  readonly deployAgain: () => Promise<unknown>
   /** Whether all StatefulSets and Deployments have pods, and all of those are ready. */
   readonly isRunning: () => Promise<boolean>
 }
@@ -96,8 +98,11 @@ export async function createRelease(
   }
 
   const helm = (...args: string[]) => outputOf(['helm', ...args, inNamespace], options)
+  let chartAndValues: readonly string[] = []
+  const deployAgain = () => helm('upgrade', name, ...chartAndValues, '--install')
   async function apply(values: object, chart: string): Promise<void> {
-    await helm('upgrade', name, ...(await saveValues('v.yaml', values, chart)), '--install')
+    chartAndValues = await saveValues('v.yaml', values, chart)
+    await deployAgain()
   }
 
   const list = (kind: string) => client.list<StatefulSet>(`/apis/apps/v1/namespaces/${namespace}/${kind}`)
@@ -112,7 +117,7 @@ export async function createRelease(
   }
 
   const kubectl = (...args: string[]) => outputOf(['kubectl', inNamespace, ...args], options)
-  return { name, namespace, folder, env, kubectl, helm, wizard, saveValues, apply, isRunning }
+  return { name, namespace, folder, env, kubectl, helm, wizard, saveValues, apply, deployAgain, isRunning }
 }
 
 export async function removeNamespace(client: LabClient, namespace: string): Promise<void> {

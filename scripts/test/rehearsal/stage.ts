@@ -38,6 +38,8 @@ export interface Stage<Kind extends Store = Store> {
   readonly openTerminal: () => Promise<Terminal>
   /** The terminal's current directory. */
   readonly directory: string
+  /** The folder of the backups in the user's home, whose name has a space and a comma. */
+  readonly backups: string
   readonly judge: Judge
   readonly printed: Procedures
   /** The chart version of the release. */
@@ -110,7 +112,9 @@ async function setStage<Kind extends Store>(
     join(folder, 'user'),
     join(folder, 'tmp'),
   ]
-  for (const text of [kubeletFolder, directory, temporary]) mkdirSync(text)
+  const home = join(folder, 'home of Doe, J')
+  const backups = join(home, 'vcluster-backups')
+  for (const text of [kubeletFolder, directory, temporary, backups]) mkdirSync(text, { recursive: true })
   cleanups.push(() => keepOnlyLogs(kubeletFolder, join(folder, 'pods')))
 
   const network = createNetwork(client, namespace)
@@ -152,6 +156,7 @@ async function setStage<Kind extends Store>(
       PATH: [interrupter.folder, shim.folder, etcdFolder, store.env?.['PATH'], env['PATH']]
         .filter(Boolean)
         .join(delimiter),
+      HOME: home,
       TMPDIR: temporary,
       // A command without a host must not reach a server of this machine.
       PGHOST: temporary,
@@ -174,6 +179,7 @@ async function setStage<Kind extends Store>(
     terminal: await addTerminal(),
     openTerminal: addTerminal,
     directory,
+    backups,
     judge,
     printed,
     chart: chart.split('.', 2).join('.'),

@@ -21,7 +21,8 @@ export async function followBlocks(
   for (const block of blocks) {
     // No workloads run here, so there is no volume to reuse or release.
     if (block.includes("VOLUME='VOLUME'")) continue
-    const name = chosenBackup ?? backup ?? 'NAME'
+    // A download prints the path of its file.
+    const name = backup ?? chosenBackup ?? 'NAME'
     const member = block.includes("MEMBER='POD'") ? newestMember(terminal.lastOutput()) : 'POD'
     // A download from a bucket keeps the name of the object.
     if (block.includes("ARCHIVE='FILE'"))

@@ -1,6 +1,7 @@
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { waitFor } from '../programs.ts'
 import { ctrlCRequest } from '../terminal.ts'
 
 export interface Interrupter {
@@ -16,6 +17,12 @@ export interface Interrupter {
     procedure: () => Promise<unknown>,
     pattern?: string,
   ) => Promise<string>
+  /** Holds the first call of the procedure that matches a pattern for `grep -E`, until the action has ended. */
+  readonly actBefore: <Result>(
+    pattern: string,
+    action: () => Promise<void>,
+    procedure: () => Promise<Result>,
+  ) => Promise<Result>
 }
 
 /** The programs with which backups and restores change the cluster, the store or files. */
@@ -39,6 +46,15 @@ export function createInterrupter(folder: string): Interrupter {
       setCallsLeft(nth)
       await procedure().finally(() => setCallsLeft(0))
       return readFileSync(join(folder, 'interrupted'), 'utf8')
+    },
+    async actBefore(pattern, action, procedure) {
+      writeFileSync(join(folder, 'hold'), `${pattern}\n`)
+      const held = join(folder, 'held')
+      const acting = waitFor('the call to hold', () => Promise.resolve(existsSync(held)))
+        .then(action)
+        .finally(() => rmSync(held, { force: true }))
+      const [result] = await Promise.all([procedure(), acting])
+      return result
     },
   }
 }

@@ -9,6 +9,11 @@ case "$program $*" in
   'helm get '* | 'helm history '*) exec helm "$@" ;;
 esac
 
+if [ -e "$folder/hold" ] && printf '%s\n' "$program $*" | grep -v -e --dry-run | grep -Eq -f "$folder/hold"; then
+  mv "$folder/hold" "$folder/held"
+  while [ -e "$folder/held" ]; do sleep 0.2; done
+fi
+
 "$program" "$@" || exit
 read -r left <"$folder/calls-left"
 [ "$left" -gt 0 ] || exit 0

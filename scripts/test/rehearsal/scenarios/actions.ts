@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { basename, extname, join } from 'node:path'
+import { basename, extname, isAbsolute, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { State } from '../judge.ts'
 import type { Stage } from '../stage.ts'
@@ -19,15 +19,30 @@ export async function backUp({ terminal, printed, directory }: Stage, state: Sta
   const { backup: name, failure } = await followBlocks(terminal, printed.backup)
   if (failure) throw new Error(`the backup of "${state.name}" failed with ${failure}`)
   if (!name) throw new Error('the backup did not print "Backup: NAME"')
-  const file = join(directory, basename(name))
+  // For an address, `followBlocks` has downloaded the file.
+  const file = isAbsolute(name) ? name : join(directory, basename(name))
   return { name, file, bytes: readFileSync(file), state }
 }
 
 export const changeAndBackUp = async (stage: Stage, name: string): Promise<Backup> =>
   backUp(stage, await stage.judge.change(name))
 
-export const tryRestore = ({ terminal, printed }: Stage, { name }: Backup): Promise<Outcome> =>
-  followBlocks(terminal, printed.restore, name)
+/** Prints the replicas of the control plane and its mark: `0,true` during a restore. */
+export const readControlPlane = ({ release }: Stage): Promise<string> =>
+  release.kubectl(
+    'get',
+    'statefulset,deployment',
+    '--selector=app=vcluster',
+    '--output=jsonpath={.items[0].spec.replicas},{.items[0].metadata.annotations.vcluster-wizard/restoring}',
+  )
+
+/** A restore that fails early starts the control plane again. The judge must see that start. */
+export async function tryRestore(stage: Stage, { name }: Backup): Promise<Outcome> {
+  const outcome = await followBlocks(stage.terminal, stage.printed.restore, name)
+  if (outcome.failure && /^[1-9]\d*,$/.test(await readControlPlane(stage)))
+    await stage.judge.expectRunning(`after a restore that failed with ${outcome.failure}`)
+  return outcome
+}
 
 /** The store has the data, and the control plane was restarted with it. */
 export async function expectRestored({ judge }: Stage, when: string, state: State, { failure }: Outcome) {
@@ -50,13 +65,13 @@ export function expectIntact(when: string, { name, file, bytes }: Backup): void 
 
 /** Runs the printed backup while it cannot succeed. */
 export async function expectFailedBackup(stage: Stage, when: string, earlier: Backup): Promise<void> {
-  const { terminal, printed, directory } = stage
-  const before = readdirSync(directory)
+  const { terminal, printed, backups } = stage
+  const before = readdirSync(backups)
   const { backup, failure } = await followBlocks(terminal, printed.backup)
   expectIntact(when, earlier)
   if (backup) throw new Error(`${when}, the output says "Backup: ${backup}"`)
   if (!failure) throw new Error(`${when}, every block has the exit code 0`)
-  const stray = readdirSync(directory).find(
+  const stray = readdirSync(backups).find(
     (name) => !before.includes(name) && !name.startsWith('.') && extname(name) === extname(earlier.name),
   )
   if (stray) throw new Error(`${when}, ${stray} is left, and looks like a backup`)

@@ -104,7 +104,7 @@ export async function installJob(stage: Stage, job: Partial<BackupJob>, otherVal
     const outcome = await followBlocks(terminal, blocks, backup)
     await expectRestored(stage, `after restoring the ${state.name} backup`, state, outcome)
   }
-  const untilDownload = blocks.slice(0, blocks.findIndex((block) => block.includes('/download')) + 1)
+  const untilDownload = blocks.slice(0, blocks.findIndex((block) => block.includes('$work/download')) + 1)
   const download = (backup: string) => followBlocks(terminal, [list, ...untilDownload], backup)
   return { runbook, stored, download, restore, afterDownload: blocks.slice(untilDownload.length) }
 }

@@ -3,7 +3,15 @@ import { join } from 'node:path'
 import type { Scenario, Stage } from '../stage.ts'
 import type { Store } from '../stores/store.ts'
 import { followBlocks } from '../user.ts'
-import { type Backup, backUp, changeAndBackUp, expectIntact, restore, tryRestore } from './actions.ts'
+import {
+  type Backup,
+  backUp,
+  changeAndBackUp,
+  expectIntact,
+  readControlPlane,
+  restore,
+  tryRestore,
+} from './actions.ts'
 import { addWorkloadVolume } from './workload-volume.ts'
 
 /** The same scenario in both shells, which treat traps differently. */
@@ -13,14 +21,18 @@ export const inBashAndZsh = <Kind extends Store>(
 ): Scenario<Kind>[] =>
   (['bash', 'zsh'] as const).map((shell) => ({ id: `ctrl-c/${id}/${shell}`, shell, play }))
 
-/** Finished backups, their values, and the cache with which the rehearsal's own kubectl starts. */
-const expectedFile = /(?:^|-backups\/[^/]+\/)\w+-\d{8}-\d{6}\.[\w.-]+$|^values\.yaml$|^shop:|^tsx-/
+/** The user's values and download, and the cache with which the rehearsal's own kubectl starts. */
+const expectedElsewhere = /^values\.yaml$|^shop:|^tsx-/
+/** Finished backups and their values. */
+const expectedInBackups = /(?:^|(?:-backups\/|^download-)[^/]+\/)\w+-\d{8}-\d{6}\.[\w.-]+$|^\.gitignore$/
 
-/** No private key may be left, and no part of a backup. */
-export function expectNoLeftovers({ directory, release }: Stage, when: string): void {
-  const leftovers = [directory, join(release.folder, 'tmp')].flatMap((folder) =>
+/** No private key may be left, no part of a backup, and no backup outside its folder. */
+export function expectNoLeftovers({ directory, backups, release }: Stage, when: string): void {
+  const leftovers = [directory, backups, join(release.folder, 'tmp')].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
-      (name) => statSync(join(folder, name)).isFile() && !expectedFile.test(name),
+      (name) =>
+        statSync(join(folder, name)).isFile() &&
+        !(folder === backups ? expectedInBackups : expectedElsewhere).test(name),
     ),
   )
   if (leftovers.length > 0) throw new Error(`${when}, these files are left: ${leftovers.join(', ')}`)
@@ -61,12 +73,6 @@ export async function interruptRestores(stage: Stage, backup: Backup): Promise<v
   const { judge, release } = stage
   const volume = `pv/${release.namespace}`
   const read = (...args: string[]) => release.kubectl('get', ...args)
-  const readControlPlane = () =>
-    read(
-      'statefulset,deployment',
-      '--selector=app=vcluster',
-      '--output=jsonpath={.items[0].spec.replicas},{.items[0].metadata.annotations.vcluster-wizard/restoring}',
-    )
   let before = backup.state
   async function changeAndRestore(): Promise<void> {
     before = await judge.change('before the restore')
@@ -79,13 +85,13 @@ export async function interruptRestores(stage: Stage, backup: Backup): Promise<v
     for await (const when of interruptEachCall(stage, changeAndRestore)) {
       judge.expectStarts(when, backup.state, before)
       // Without the annotation, `diagnose` advises starting the control plane.
-      if ((await readControlPlane()) === '0,') await judge.expectData(when, backup.state)
+      if ((await readControlPlane(stage)) === '0,') await judge.expectData(when, backup.state)
       await restore(stage, backup, `${when} and a second run`)
       expectIntact(when, backup)
       const policy = await read(volume, '--output=jsonpath={.spec.persistentVolumeReclaimPolicy}')
       if (policy !== 'Retain')
         throw new Error(`${when} and a second run, a workload's volume is not retained`)
-      if ((await readControlPlane()).endsWith('true'))
+      if ((await readControlPlane(stage)).endsWith('true'))
         throw new Error(`${when} and a second run, the annotation is left`)
     }
   } finally {

@@ -3,6 +3,7 @@ import type { Database } from '../stores/database.ts'
 import { account } from '../stores/store.ts'
 import { changeAndBackUp, expectFailedBackup, restore, tryRestore } from './actions.ts'
 import { expectNoLeftovers, inBashAndZsh } from './ctrl-c.ts'
+import { deployedManualRestore } from './deployment.ts'
 
 /** More than a login, and less than the data. */
 const bytesBeforeCut = 300_000
@@ -27,6 +28,7 @@ async function interruptTransfers(stage: Stage<Database>): Promise<void> {
 
 export const scenariosOfDatabases: readonly Scenario<Database>[] = [
   ...inBashAndZsh('transfer', interruptTransfers),
+  deployedManualRestore,
   {
     id: 'failed-backup',
     async play(stage) {

@@ -51,7 +51,10 @@ async function expectVerdicts(stage: Stage, block: string, patterns: readonly Re
 
 async function expectNothingLeft(stage: Stage): Promise<void> {
   await retry(async () => deepStrictEqual(await listForwards(stage), []), 3)
-  deepStrictEqual(readdirSync(stage.directory), [])
+  deepStrictEqual(
+    [stage.directory, stage.backups].flatMap((folder) => readdirSync(folder)),
+    ['.gitignore'],
+  )
 }
 
 async function listForwards({ release }: Stage): Promise<readonly string[]> {

@@ -10,6 +10,7 @@ import {
   tryRestore,
 } from './actions.ts'
 import { ctrlCScenarios } from './ctrl-c.ts'
+import { deployedRestore } from './deployment.ts'
 
 export const firstRestore: Scenario = {
   id: 'first-restore',
@@ -55,6 +56,7 @@ export const scenariosOfEveryStore: readonly Scenario[] = [
     play: async (stage) => expectRefused(stage, await backUp(stage, { name: 'empty', data: new Map() })),
   },
   ...ctrlCScenarios,
+  deployedRestore,
   {
     id: 'interrupted-restore',
     async play(stage) {

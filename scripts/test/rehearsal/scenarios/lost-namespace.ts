@@ -29,6 +29,7 @@ interface Accident {
   readonly isOnlyUninstalled?: true
   readonly lacksObjects?: true
   readonly isInterrupted?: true
+  readonly isDeployedMeanwhile?: true
 }
 
 const listVolumes = async ({ settings, release }: Stage) =>
@@ -70,11 +71,11 @@ async function backUpByHand({ terminal, directory, release, chart }: Stage, bloc
   const [values = '', certificates = ''] = ['Values', 'Certificates'].map(
     (label) => new RegExp(`^${label}: (.+)$`, 'm').exec(transcript)?.[1],
   )
-  if (statSync(join(directory, certificates)).mode & 0o077) throw new Error(`others can read ${certificates}`)
-  const header = readFileHeader(readFileSync(join(directory, values), 'utf8'))
+  if (statSync(certificates).mode & 0o077) throw new Error(`others can read ${certificates}`)
+  const header = readFileHeader(readFileSync(values, 'utf8'))
   if (header?.namespace !== release.namespace || !header.version.startsWith(chart))
     throw new Error(`${values} lacks the namespace or the version`)
-  copyFileSync(join(directory, values), join(directory, 'values.yaml'))
+  copyFileSync(values, join(directory, 'values.yaml'))
   return { backup, certificates }
 }
 
@@ -108,6 +109,7 @@ async function recover(first: Stage, accident: Accident): Promise<void> {
     isInstalled: isReinstalled,
     lacksObjects,
     isInterrupted,
+    isDeployedMeanwhile: accident.isDeployedMeanwhile ?? false,
   })
 
   const when = 'after the recovery'
@@ -164,6 +166,10 @@ export function listLostNamespaceScenarios(store: BackupJob['store']): readonly 
       id: `lost-namespace/${id}`,
       play: (stage) => play(stage, accident),
     })),
+    {
+      id: 'deployment/switch',
+      play: (stage) => play(stage, { survivors: /./, isReinstalled: true, isDeployedMeanwhile: true }),
+    },
     ...inBashAndZsh('sequence', (stage) => play(stage, interrupted)),
   ]
 }

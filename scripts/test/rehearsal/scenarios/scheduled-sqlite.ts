@@ -1,12 +1,13 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { busyboxRepositoryAndTag } from '../../../../src/core/chart/generators/backup-job.ts'
 import type { Scenario, Stage } from '../stage.ts'
 import type { Sqlite } from '../stores/sqlite.ts'
 import { type Backup, restore, tryRestore } from './actions.ts'
 import { installJob, runJob } from './backup-job.ts'
 import { inBashAndZsh, interruptRestores } from './ctrl-c.ts'
+import { restoreDuringDeployment } from './deployment.ts'
 import { expectRefused } from './every-store.ts'
+import { addWorkloadVolume } from './workload-volume.ts'
 import { followBlocks } from '../user.ts'
 
 // The restore of SQLite from a file of the backup job.
@@ -21,12 +22,11 @@ const withDownload =
     const state = await stage.judge.change('scheduled')
     if (!(await runJob(stage)).hasSucceeded) throw new Error('the backup failed')
     const [name = ''] = await stored()
-    await download(name)
+    const { backup: file = '' } = await download(name)
     await stage.judge.change('later')
-    const file = join(stage.directory, name)
     await play(
       { ...stage, printed: { backup: [], restore: afterDownload } },
-      { name, file, bytes: readFileSync(file), state },
+      { name: file, file, bytes: readFileSync(file), state },
     )
     if (existsSync(await stage.store.locate('restore.tar.gz')))
       throw new Error('the file is left on the volume')
@@ -68,21 +68,32 @@ async function restoreLostClaim(stage: Stage, backup: Backup): Promise<void> {
   await restore(stage, backup, 'after a lost claim')
 }
 
-/** The job cannot take a snapshot after the first block of Remove has stopped the control plane. */
+/** The job cannot take a snapshot once Remove has stopped the control plane. */
 async function tryBackupAndRemove(stage: Stage): Promise<void> {
-  const { terminal, judge } = stage
+  const { terminal, judge, release } = stage
   const { runbook } = await installJob(stage, { store: 'sqlite' })
   await judge.change('first')
   const [, trial = ''] = runbook.listCommands('back-up')
-  const [prompt = '', stop = '', ...removal] = runbook.listCommands('remove')
+  const [prompt = '', keep = '', stop = '', ...removal] = runbook.listCommands('remove')
+  await addWorkloadVolume(stage)
+  const volume = `pv/${release.namespace}`
+  await release.kubectl('patch', volume, '--patch={"spec":{"persistentVolumeReclaimPolicy":"Delete"}}')
   await stage.interrupter.interruptAfter(2, () => terminal.paste(trial))
-  const before = await followBlocks(terminal, [trial, trial, prompt, stop, stop])
+  const before = await followBlocks(terminal, [trial, trial, prompt, keep, keep, stop, stop])
   if (before.failure) throw new Error(`the trial or the stop failed with ${before.failure}`)
   const { status, output } = await terminal.paste(trial)
   if (status === 0 || !/created\s+\S.*"store" has no log.*has not succeeded/s.test(output))
     throw new Error(`a failed trial printed ${output}`)
   const { failure } = await followBlocks(terminal, removal)
   if (failure) throw new Error(`the removal failed with ${failure}`)
+  const erase = removal.at(-1)?.replace("'VOLUME'", `'${release.namespace}'`) ?? ''
+  if ((await terminal.paste(erase)).status === 0) throw new Error('a volume with a claim was set to Delete')
+  // A real claim belongs to the Service of the release, and goes with it.
+  await release.kubectl('delete', 'pvc/orders')
+  await release.kubectl('wait', volume, '--for=jsonpath={.status.phase}=Released')
+  if ((await terminal.paste(erase)).status !== 0)
+    throw new Error('the kept volume is gone, or cannot be erased')
+  await release.kubectl('wait', volume, '--for=delete')
 }
 
 export const scheduledSqliteScenarios: readonly Scenario<Sqlite>[] = [
@@ -90,5 +101,6 @@ export const scheduledSqliteScenarios: readonly Scenario<Sqlite>[] = [
   { id: 'scheduled/cut-file', play: withDownload(restoreCutFile) },
   { id: 'scheduled/missing-image', play: withDownload(restoreWithoutImage) },
   { id: 'scheduled/lost-claim', play: withDownload(restoreLostClaim) },
+  { id: 'deployment/file', play: withDownload(restoreDuringDeployment) },
   ...inBashAndZsh('restore-file', withDownload(interruptRestores)),
 ]

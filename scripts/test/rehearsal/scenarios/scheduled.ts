@@ -1,5 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
 import type { BackupJob } from '../../../../src/core/chart/generators/backup-job.ts'
 import { waitFor } from '../programs.ts'
 import type { Scenario, Stage } from '../stage.ts'
@@ -68,15 +67,12 @@ async function interruptDownloads(stage: Stage<Etcd>): Promise<void> {
   const state = await stage.judge.change('scheduled')
   if (!(await runJob(stage)).hasSucceeded) throw new Error('the backup failed')
   const [name = ''] = await stored()
-  const file = join(stage.directory, name)
   await restore(name, state)
-  const bytes = readFileSync(file)
-  rmSync(file)
+  const bytes = readFileSync((await download(name)).backup ?? '')
   for await (const when of interruptEachCall(stage, () => download(name))) {
-    const { failure } = await download(name)
+    const { backup: file = '', failure } = await download(name)
     if (failure) throw new Error(`${when}, the second run failed with ${failure}`)
     expectIntact(`${when} and a second run`, { name, file, bytes, state })
-    rmSync(file)
   }
 }
 

@@ -4,6 +4,7 @@ import type { Stage } from '../stage.ts'
 import { bucketKeys } from '../stores/bucket.ts'
 import { followBlocks } from '../user.ts'
 import { expectNoLeftovers } from './ctrl-c.ts'
+import { deployDuring } from './deployment.ts'
 
 // A reader of "The namespace is gone", who runs only its blocks, in order, and skips what its text says to.
 
@@ -18,10 +19,12 @@ interface Knowledge {
   readonly lacksObjects: boolean
   /** Presses Ctrl-C in each script, one change later each time, until it gets through. */
   readonly isInterrupted: boolean
+  /** `helm upgrade` runs while the store gets its old volumes. */
+  readonly isDeployedMeanwhile: boolean
 }
 
 const readName = (row: string) => row.split(' ')[0] ?? ''
-const findNewestCopy = (output: string) => output.match(/^\.\/\S+$/gm)?.at(-1)
+const findNewestCopy = (output: string) => output.match(/(?<=^(?:host-\w+ )?)\/.*-backups\/.*$/gm)?.at(-1)
 
 /** Runs each script twice, unless it is interrupted anyway. Returns the output of all runs. */
 async function runBlock(stage: Stage, text: string, { backup, isInterrupted }: Knowledge): Promise<string> {
@@ -86,8 +89,9 @@ export async function followSequence(
       safetyBackup = findNewestCopy(terminal.lastOutput()) ?? safetyBackup ?? backup
       continue
     }
-    output = await runBlock(stage, text, knowledge)
-    if (step === 1) knowledge.backup = findNewestCopy(output)
+    const run = () => runBlock(stage, text, knowledge)
+    output = await (step === 5 && knowledge.isDeployedMeanwhile ? deployDuring(stage, run) : run())
+    if (step === 1) knowledge.backup = findNewestCopy(output) ?? knowledge.backup
     if (block.title === 'List the volumes of the namespace')
       rows = output.split('\n').filter((row) => knowledge.oldVolumes.includes(readName(row)))
   }

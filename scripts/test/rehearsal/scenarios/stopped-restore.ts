@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { waitFor } from '../programs.ts'
 import type { Scenario, Stage } from '../stage.ts'
 import type { Sqlite } from '../stores/sqlite.ts'
-import { changeAndBackUp, restore, tryRestore } from './actions.ts'
+import { changeAndBackUp, readControlPlane, restore, tryRestore } from './actions.ts'
 
 const restorePods = 'app=vcluster-snapshot'
 
@@ -24,14 +24,9 @@ async function restoreHalf(stage: Stage<Sqlite>) {
   return { backup, outcome, resume: () => rmSync(held) }
 }
 
-async function expectMarkedAndStopped({ release }: Stage, when: string): Promise<void> {
-  const found = await release.kubectl(
-    'get',
-    'statefulset,deployment',
-    '--selector=app=vcluster',
-    '--output=jsonpath={.items[0].spec.replicas},{.items[0].metadata.annotations.vcluster-wizard/restoring}',
-  )
-  if (found !== '0,true') throw new Error(`${when}, the control plane runs, or is not marked as restoring`)
+async function expectMarkedAndStopped(stage: Stage, when: string): Promise<void> {
+  if ((await readControlPlane(stage)) !== '0,true')
+    throw new Error(`${when}, the control plane runs, or is not marked as restoring`)
 }
 
 /** The new terminal has none of the variables of the old one. */
@@ -82,7 +77,7 @@ export const stoppedEtcdRestore: Scenario = {
     await stage.judge.change('later')
     stage.shim.reset()
     tryRestore(stage, backup).catch(() => {})
-    await waitForCall(stage, /^wait .*app=vcluster-etcd,/)
+    await waitForCall(stage, /^cp .*-etcd-1/)
     await restore(await replaceTerminal(stage), backup, 'after a closed terminal and a second run')
   },
 }

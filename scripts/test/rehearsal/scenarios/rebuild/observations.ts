@@ -60,7 +60,7 @@ export async function listVersions(stage: Stage): Promise<string[]> {
     ...(await listVolumes(stage)),
   ]
   return [
-    ...readdirSync(stage.directory),
+    ...readdirSync(stage.backups).filter((name) => name !== '.gitignore'),
     // Controllers still update the status of workloads, which leaves their generation alone.
     ...objects.map(({ metadata }) => `${metadata.name} ${metadata.generation ?? metadata.resourceVersion}`),
   ]
