@@ -89,6 +89,12 @@ export async function followSequence(
       safetyBackup = findNewestCopy(terminal.lastOutput()) ?? safetyBackup ?? backup
       continue
     }
+    if (text.includes('configmap/kube-root-ca.crt')) {
+      const tag = `host-${(await runBlock(stage, text, knowledge)).trim()}`
+      if (!output.includes(`${tag} ${knowledge.backup}`))
+        throw new Error(`the backup is not listed with ${tag}`)
+      continue
+    }
     const run = () => runBlock(stage, text, knowledge)
     output = await (step === 5 && knowledge.isDeployedMeanwhile ? deployDuring(stage, run) : run())
     if (step === 1) knowledge.backup = findNewestCopy(output) ?? knowledge.backup

@@ -39,12 +39,12 @@ const printOtherFilesProgram = '{ print "Other file: " ENVIRON["root"] $0 }'
 const printBackupsProgram = `
       { file = $0; sub(/[.]host-[^.]*$/, "", file); tag = substr($0, length(file) + 2) }
       tag == "" { files[++count] = file; is_backup[file] = 1; next }
-      { tags[file] = tags[file] tag " "; tagged[$0] = file; if (!seen[tag]++) hosts++ }
+      { tags[file] = tags[file] tag " "; tagged[$0] = file; if (seen[tag]++ == 0) hosts++ }
       END {
-        for (name in tagged) if (!is_backup[tagged[name]]) print "Other file: " ENVIRON["root"] name
+        for (name in tagged) if (is_backup[tagged[name]] != 1) print "Other file: " ENVIRON["root"] name
         if (hosts > 1) print "Warning: the tags differ, so some backups may be from another host cluster."
         for (at = 1; at <= count; at++) print tags[files[at]] ENVIRON["root"] files[at]
-        exit !count
+        exit (count == 0)
       }`
 
 /**
