@@ -215,7 +215,11 @@ describe('in a shell', () => {
       const trials = recordCalls().flatMap((calls, index) =>
         calls.length < 2
           ? []
-          : [...new Set(calls.map((call) => lineOf(call).replace(/(?:\/work\.|\d{8}-\d{6})[^]*/, '')))]
+          : [
+              ...new Set(
+                calls.map((call) => lineOf(call).replace(/(?:\/work\.|stopped-by=|\d{8}-\d{6})[^]*/, '')),
+              ),
+            ]
               .filter((line) => !/^(?:kubectl port-forward|curl|rm|systemctl is-active)/.test(line))
               .filter((line) => !/--dry-run=server|kind: Pod/.test(line))
               .map((line) => ({ line, text: blocks[index] ?? '' }))

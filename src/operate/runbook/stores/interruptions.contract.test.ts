@@ -38,6 +38,7 @@ const kubectl = `${controlPlane}
     'delete pod --selector=app=vcluster-snapshot '*) printf '' > restore-pod ;;
     annotate*loft.sh/paused*) option loft.sh/paused "$@" > paused ;;
     annotate*) option vcluster-wizard/restoring "$@" > mark ;;
+    get*stopped-by*) echo "$run" ;;
     'get statefulset/shop '*readyReplicas*) echo "$([ ! -s pod ] || echo 1),$mark,$gate" ;;
     'get statefulset/shop '*annotations*) echo "$replicas,$mark,$gate" ;;
     'get statefulset/shop '*schedulingGates*) echo "$gate" ;;

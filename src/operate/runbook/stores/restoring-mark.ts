@@ -1,4 +1,8 @@
-import type { PrintedCommand, ShellOption } from '../../../core/text/shell/command.ts'
+import {
+  type PrintedCommand,
+  type ShellOption,
+  wordWithShellVariables,
+} from '../../../core/text/shell/command.ts'
 import {
   assignShellVariable,
   buildShellAssertion,
@@ -66,11 +70,38 @@ export function buildUnfinishedRestoreCheck(context: RunbookContext): PrintedCom
   )
 }
 
+/** Names the run that has set the mark last. */
+const runAnnotation = 'vcluster-wizard/stopped-by'
+
 export const buildSetRestoringMarkCommand = (context: RunbookContext, mark: RestoringMark): PrintedCommand =>
-  kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}=${mark}`, [
-    '--overwrite',
-  ])
+  kubectl(
+    context,
+    'annotate',
+    context.controlPlane.kindAndName,
+    `${restoringAnnotation}=${mark}`,
+    wordWithShellVariables(`${runAnnotation}=$run`),
+    ['--overwrite'],
+  )
+
+/** Gives this run an ID, from the time and the process of the user's shell. */
+export const nameRun = assignShellVariable('run', wordWithShellVariables('$(date +%s)-$$'))
+
+/** Sets `$last_run`. */
+export const buildReadLastRunCommand = (context: RunbookContext): PrintedCommand =>
+  assignShellVariable(
+    'last_run',
+    kubectl(context, 'get', context.controlPlane.kindAndName, [
+      '--output',
+      `jsonpath={.metadata.annotations.${runAnnotation}}`,
+    ]),
+  )
 
 // A trailing hyphen makes kubectl remove the annotation.
 export const buildRemoveRestoringMarkCommand = (context: RunbookContext): PrintedCommand =>
-  kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}-`)
+  kubectl(
+    context,
+    'annotate',
+    context.controlPlane.kindAndName,
+    `${restoringAnnotation}-`,
+    `${runAnnotation}-`,
+  )

@@ -12,6 +12,7 @@ const programs = {
     case "$*" in
       config*) echo CONTEXT ;;
       'get sts,'*) echo pod/shop-0 ;;
+      get*stopped-by*) echo "$run" ;;
       'get statefulset/'*) echo "\${STATE-1,,}" ;;
       *..deletionTimestamp*) echo "\${DELETED-}" ;;
       'get pvc/'*) echo "\${CLAIM-Bound}" ;;

@@ -11,7 +11,8 @@ const kubectl = `
     scale*) option --replicas "$@" > "$name_.replicas" ;;
     patch*'"$patch":"delete"'*) if [ -s "$name_.gate" ]; then : > "$name_.gate"; else printf ${gate} > "$name_.gate"; fi ;;
     patch*'[{"name":"${gate}"}]'*) [ -n "\${OLD_HOST-}" ] || printf ${gate} > "$name_.gate" ;;
-    annotate*) option vcluster-wizard/restoring "$@" > mark ;;
+    annotate*) option vcluster-wizard/restoring "$@" > mark; option vcluster-wizard/stopped-by "$@" > run ;;
+    get*stopped-by*) echo "\${LATER_RUN-$(real cat run)}" ;;
     get*readyReplicas*) echo "\${READY-1},$(real cat mark),$(real cat shop.gate)" ;;
     get*.spec.replicas*annotations*) echo "$(real cat shop.replicas),$(real cat mark),$(real cat shop.gate)" ;;
     get*schedulingGates*) real cat "$name_.gate" ;;
@@ -53,6 +54,7 @@ describe('a restore of deployed etcd', () => {
     ['only removes the gates of a broken cluster', running, firstCopy, { READY: '' }, stopped],
     ['keeps the gates after the first swap', running, /^kubectl cp .*etcd-1/, {}, gated],
     ['keeps the gates of an earlier restore', gated, firstCopy, {}, gated],
+    ['keeps the gates of a later restore', running, firstCopy, { LATER_RUN: '7' }, gated],
     ['keeps the gates if a claim was being deleted', running, firstCopy, { DELETED: '2027' }, gated],
   ])('that fails %s', async (_, before, failingCall, variables, files) =>
     expect(await restore(before, failingCall, variables)).toMatchObject({ ok: false, files }),

@@ -11,9 +11,11 @@ import type { NamedWorkload, RunbookContext } from '../runbook-context.ts'
 import { kubectl } from '../write.ts'
 import { buildScaleWorkloadCommand, buildStartWorkloadCommands } from './procedure.ts'
 import {
+  buildReadLastRunCommand,
   buildReadRestoreStateCommand,
   buildRemoveRestoringMarkCommand,
   buildSetRestoringMarkCommand,
+  nameRun,
   restoreGate,
   restoreGateField,
   type RestoringMark,
@@ -90,8 +92,12 @@ function buildUndoTrapCommands(context: RunbookContext, options: StopOptions): r
     ['--output', 'jsonpath={..deletionTimestamp}'],
   )
   return [
+    nameRun,
     defineShellFunction(
       'undo_stop',
+      // A restore in another terminal may have begun to change the data since.
+      buildReadLastRunCommand(context),
+      shellCode`test "$last_run" = "$run" || return 0`,
       ...beforeUndo,
       ...workloads.flatMap((workload) => buildRemoveGateCommands(context, workload)),
       shellCode`test "$state" != ,, || return 0`,
