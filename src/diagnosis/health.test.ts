@@ -166,11 +166,18 @@ const deployedWith = (mark: string) =>
 test.each([
   `${gatedPods}\n${gates(restoreGate)}`,
   `${gatedPods}\n${gates(`kueue.x-k8s.io/admission,${restoreGate}`)}`,
-  `${gatedPods}\nschedulingGates:\n- name: ${restoreGate}`,
+  `apiVersion: v1\nkind: Pod\nmetadata:\n  name: blue-0\n  labels: {app: vcluster, release: blue}\nspec:\n  schedulingGates:\n  - name: ${restoreGate}\nstatus:\n  phase: Pending\n  conditions:\n  - {type: PodScheduled, status: "False", reason: SchedulingGated}`,
+  deployedWith('true').replace(
+    'release=blue',
+    'release=blue\n        vcluster-wizard/stopped-by=1799144748-7',
+  ),
   `${gatedPods}\n\n${deployedWith('true')}`,
   `${gatedPods}\n\n${deployedWith('volumes')}`,
 ])('an unfinished restore is recognised after a deployment: %j', (text) => {
-  expect(findingOf(text)?.answers[0]?.title).toContain('A restore has not finished')
+  expect([ask(text).kind, findingOf(text)?.answers[0]?.title]).toEqual([
+    'cause',
+    'A restore has not finished',
+  ])
 })
 
 const conflicts = (name: (minute: number) => string): string =>

@@ -30,8 +30,13 @@ export function findStateProblems(
     object.labelsText.includes('vcluster-wizard/rebuild'),
   )
   const stoppedController = controllers.find(({ object }) => object.replicas?.desired === 0)
+  const restoringController = controllers.find(({ object }) =>
+    object.labelsText.includes('vcluster-wizard/stopped-by'),
+  )
   if (lockedController) problems.push(createControlPlaneProblem('locked-for-rebuild', lockedController))
   else if (stoppedController) problems.push(createControlPlaneProblem('scaled-to-zero', stoppedController))
+  else if (restoringController)
+    problems.push(createControlPlaneProblem('gated-for-restore', restoringController))
   const pausedCluster = objects.find(
     ({ object }) => object.kind === 'vcluster' && pausedStatusPattern.test(object.status ?? ''),
   )

@@ -76,10 +76,14 @@ function formatSpec(object: JsonObject): Lines {
   const taints = read
     .objectList(object, ['spec', 'taints'])
     .map((taint) => `${readText(taint, 'key')}:${readText(taint, 'effect')}`)
+  const gates = read
+    .objectList(object, ['spec', 'schedulingGates'])
+    .map((gate) => `name: ${readText(gate, 'name')}`)
   const containers = containerListPaths.flatMap((path) => read.objectList(object, path))
   const imageLines = containers.flatMap((container) => formatField('Image', readText(container, 'image')))
   return [
     ...formatField('Node', readText(object, 'spec', 'nodeName')),
+    ...formatField('Scheduling Gates', gates.join(', ')),
     ...formatField('StorageClass', readText(object, 'spec', 'storageClassName')),
     ...formatField('Taints', taints.join(' ')),
     ...formatField('Unschedulable', readText(object, 'spec', 'unschedulable')),

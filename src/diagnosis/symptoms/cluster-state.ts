@@ -12,10 +12,7 @@ const lateRank = 'effect-of-another-fault'
  * Matches the annotation that the vCluster CLI or the runbook sets during a restore, with any quotes or
  * separators: `loft.sh/restoring: "true"`.
  */
-const restoringAnnotationPattern = /(?:loft\.sh|vcluster-wizard)\/restoring\W+(?:true|volumes)/
-
-/** Matches the gate of a restore in a manifest. */
-export const restoreGatePattern = /name"?: ?"?vcluster-wizard\/restore\b/
+export const restoringAnnotationPattern = /(?:loft\.sh|vcluster-wizard)\/restoring\W+(?:true|volumes)/
 
 /** Matches the column GATES beside the name of a pod, if it has that gate. */
 const restoreGateRowPattern = /^[\w.-]+ +(?:\S*,)?vcluster-wizard\/restore(?:,\S*)?\s*$/
@@ -49,7 +46,6 @@ const switchAgainStep = {
 /** After a deployment, the workloads of an unfinished restore have replicas again, but their pods are gated. */
 export const gatedRestoreCause: Cause = {
   title: 'A restore has not finished',
-  supportingPatterns: [restoreGatePattern, restoringAnnotationPattern],
   proofPatternForRepairCommands: String.raw`vcluster-wizard/restore\b|${restoringAnnotationPattern.source}`,
   checkCommand: describeWorkloadCommand,
   outputIfConfirmed: 'It has the annotation vcluster-wizard/restoring.',
@@ -139,7 +135,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
     id: 'gated-for-restore',
     rankedAs: earlyRank,
     patterns: [restoreGateRowPattern],
-    meaning: 'A restore has not finished, so its gate holds back the control plane or etcd.',
+    meaning: 'A scheduling gate holds back the control plane or etcd.',
     causes: [gatedRestoreCause],
   },
   {

@@ -42,7 +42,7 @@ const claimsOf = ({ claimTemplates }: Workload, pod: string): readonly string[] 
 
 /** Commands that change nothing in the host cluster, or nothing that matters here. */
 const harmless =
-  /^(?:kubectl (?:get|describe|logs|top|cp|port-forward|version|config|auth|annotate|kustomize|create|run|rollout restart)|helm (?:version|show|status|get|history|list|pull|push)|vcluster (?:platform login|version|upgrade|snapshot|certs|token|list)|flux get|argocd app (?:get|wait)|terraform (?:init|plan)|etcdctl|etcdutl|pg_dump|pg_isready|pg_restore|mysqladmin ping|mysqldump|mysql|openssl|docker|gzip|tar|chmod|mv)\b/
+  /^(?:kubectl (?:get|describe|logs|top|cp|port-forward|version|config|auth|annotate|label|kustomize|create|run|rollout restart)|helm (?:version|show|status|get|history|list|pull|push)|vcluster (?:platform login|version|upgrade|snapshot|certs|token|list)|flux get|argocd app (?:get|wait)|terraform (?:init|plan)|etcdctl|etcdutl|pg_dump|pg_isready|pg_restore|mysqladmin ping|mysqldump|mysql|openssl|docker|gzip|tar|chmod|mv)\b/
 
 const isWaitForNoPods = (args: readonly string[]): boolean =>
   args[0] === 'wait'

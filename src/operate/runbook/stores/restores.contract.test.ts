@@ -36,7 +36,7 @@ describe('a restore of deployed etcd', () => {
     expect(scaled(calls)).toEqual(['shop=0', 'shop-etcd=0', 'shop-etcd=3', 'shop=3'])
     const verbs = calls.flatMap((call) => /^kubectl (?!get )(\w+)/.exec(call)?.[1] ?? [])
     expect(verbs.join(' ')).toMatch(
-      /^annotate (patch scale ){2}(delete run wait exec cp exec ){3}delete delete scale rollout exec delete annotate scale rollout$/,
+      /^label annotate (patch scale ){2}(delete run wait exec cp exec ){3}delete delete scale rollout exec delete label annotate scale rollout$/,
     )
     expect(calls.join('\n')).toContain('etcdctl endpoint health --cluster')
     expect(

@@ -70,18 +70,11 @@ export function buildUnfinishedRestoreCheck(context: RunbookContext): PrintedCom
   )
 }
 
-/** Names the run that has set the mark last. */
-const runAnnotation = 'vcluster-wizard/stopped-by'
-
-export const buildSetRestoringMarkCommand = (context: RunbookContext, mark: RestoringMark): PrintedCommand =>
-  kubectl(
-    context,
-    'annotate',
-    context.controlPlane.kindAndName,
-    `${restoringAnnotation}=${mark}`,
-    wordWithShellVariables(`${runAnnotation}=$run`),
-    ['--overwrite'],
-  )
+/**
+ * Names the run that has set the mark last. It is a label, because a Deployment copies its annotations to
+ * ReplicaSets that outlive the restore.
+ */
+const runLabel = 'vcluster-wizard/stopped-by'
 
 /** Gives this run an ID, from the time and the process of the user's shell. */
 export const nameRun = assignShellVariable('run', wordWithShellVariables('$(date +%s)-$$'))
@@ -92,16 +85,24 @@ export const buildReadLastRunCommand = (context: RunbookContext): PrintedCommand
     'last_run',
     kubectl(context, 'get', context.controlPlane.kindAndName, [
       '--output',
-      `jsonpath={.metadata.annotations.${runAnnotation}}`,
+      `jsonpath={.metadata.labels.${runLabel}}`,
     ]),
   )
 
-// A trailing hyphen makes kubectl remove the annotation.
-export const buildRemoveRestoringMarkCommand = (context: RunbookContext): PrintedCommand =>
-  kubectl(
-    context,
-    'annotate',
-    context.controlPlane.kindAndName,
-    `${restoringAnnotation}-`,
-    `${runAnnotation}-`,
-  )
+export const buildSetRestoringMarkCommands = (
+  context: RunbookContext,
+  mark: RestoringMark,
+): readonly PrintedCommand[] => [
+  kubectl(context, 'label', context.controlPlane.kindAndName, wordWithShellVariables(`${runLabel}=$run`), [
+    '--overwrite',
+  ]),
+  kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}=${mark}`, [
+    '--overwrite',
+  ]),
+]
+
+// A trailing hyphen makes kubectl remove the key.
+export const buildRemoveRestoringMarkCommands = (context: RunbookContext): readonly PrintedCommand[] => [
+  kubectl(context, 'label', context.controlPlane.kindAndName, `${runLabel}-`),
+  kubectl(context, 'annotate', context.controlPlane.kindAndName, `${restoringAnnotation}-`),
+]

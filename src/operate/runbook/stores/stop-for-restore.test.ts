@@ -11,7 +11,8 @@ const kubectl = `
     scale*) option --replicas "$@" > "$name_.replicas" ;;
     patch*'"$patch":"delete"'*) if [ -s "$name_.gate" ]; then : > "$name_.gate"; else printf ${gate} > "$name_.gate"; fi ;;
     patch*'[{"name":"${gate}"}]'*) [ -n "\${OLD_HOST-}" ] || printf ${gate} > "$name_.gate" ;;
-    annotate*) option vcluster-wizard/restoring "$@" > mark; option vcluster-wizard/stopped-by "$@" > run ;;
+    annotate*) option vcluster-wizard/restoring "$@" > mark ;;
+    label*) option vcluster-wizard/stopped-by "$@" > run ;;
     get*stopped-by*) echo "\${LATER_RUN-$(real cat run)}" ;;
     get*readyReplicas*) echo "\${READY-1},$(real cat mark),$(real cat shop.gate)" ;;
     get*.spec.replicas*annotations*) echo "$(real cat shop.replicas),$(real cat mark),$(real cat shop.gate)" ;;

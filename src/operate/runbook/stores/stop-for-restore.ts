@@ -13,8 +13,8 @@ import { buildScaleWorkloadCommand, buildStartWorkloadCommands } from './procedu
 import {
   buildReadLastRunCommand,
   buildReadRestoreStateCommand,
-  buildRemoveRestoringMarkCommand,
-  buildSetRestoringMarkCommand,
+  buildRemoveRestoringMarkCommands,
+  buildSetRestoringMarkCommands,
   nameRun,
   restoreGate,
   restoreGateField,
@@ -52,7 +52,7 @@ export function buildStopForRestore(
   return [
     ...buildRetainVolumesCommands(context),
     ...buildUndoTrapCommands(context, options),
-    buildSetRestoringMarkCommand(context, options.mark ?? 'true'),
+    ...buildSetRestoringMarkCommands(context, options.mark ?? 'true'),
     ...listStoppedWorkloads(context, options).flatMap((workload) => [
       buildPatchGateCommand(context, workload),
       buildScaleWorkloadCommand(context, workload, 0),
@@ -72,7 +72,7 @@ export const buildStartEtcdAfterRestore = (
 /** Ends a restore: removes the gate and the mark, and starts the control plane. */
 export const buildStartControlPlaneAfterRestore = (context: RunbookContext): readonly PrintedCommand[] => [
   ...buildRemoveGateCommands(context, context.controlPlane),
-  buildRemoveRestoringMarkCommand(context),
+  ...buildRemoveRestoringMarkCommands(context),
   ...buildStartWorkloadCommands(context, context.controlPlane),
 ]
 
@@ -101,7 +101,7 @@ function buildUndoTrapCommands(context: RunbookContext, options: StopOptions): r
       ...beforeUndo,
       ...workloads.flatMap((workload) => buildRemoveGateCommands(context, workload)),
       shellCode`test "$state" != ,, || return 0`,
-      buildRemoveRestoringMarkCommand(context),
+      ...buildRemoveRestoringMarkCommands(context),
       ...workloads.map((workload) => buildScaleWorkloadCommand(context, workload, workload.replicas)),
       shellCode`echo 'The restore has failed, and the control plane starts again.' >&2`,
     ),
