@@ -25,10 +25,9 @@ export interface Release {
   readonly helm: (...args: string[]) => Promise<string>
   /** The JSON output of the command line for this release. Its values are in `v.yaml`. */
   readonly wizard: <Output>(...args: string[]) => Promise<Output>
-  /**
-   * Writes a values file into `folder`, and renders the chart that Helm gets for it. Returns the arguments of
-   * Helm that name both.
-   */
+  /** Renders the chart that Helm gets for a values file. Returns the arguments of Helm that name both. */
+  readonly renderChart: (valuesPath: string, chart: string) => Promise<readonly string[]>
+  /** Writes a values file into `folder`, and calls `renderChart`. */
   readonly saveValues: (file: string, values: object, chart: string) => Promise<readonly string[]>
   /** Installs or upgrades. */
   readonly apply: (values: object, chart: string) => Promise<void>
@@ -75,12 +74,10 @@ export async function createRelease(
   }
 
   /** The only template of the chart is our own rendering, so that nothing is downloaded. */
-  async function saveValues(file: string, values: object, chart: string): Promise<readonly string[]> {
-    const path = join(folder, file)
-    writeFileSync(path, stringify(values))
+  async function renderChart(path: string, chart: string): Promise<readonly string[]> {
     const { docs } = await wizard<Rendered>(
       'render',
-      `--file=${file}`,
+      `--file=${path}`,
       `--chart=${chart}`,
       `--kube-version=${kubeletVersion}`,
     )
@@ -95,6 +92,12 @@ export async function createRelease(
     writeFileSync(join(chartFolder, 'Chart.yaml'), stringify({ apiVersion: 'v2', name: 'vcluster', version }))
     writeFileSync(join(chartFolder, 'templates/all.yaml'), manifests.replaceAll('{{', '{{"{{"}}'))
     return ['vcluster', `--version=${version}`, '--repo=https://charts.loft.sh', `--values=${path}`]
+  }
+
+  function saveValues(file: string, values: object, chart: string): Promise<readonly string[]> {
+    const path = join(folder, file)
+    writeFileSync(path, stringify(values))
+    return renderChart(path, chart)
   }
 
   const helm = (...args: string[]) => outputOf(['helm', ...args, inNamespace], options)
@@ -117,7 +120,20 @@ export async function createRelease(
   }
 
   const kubectl = (...args: string[]) => outputOf(['kubectl', inNamespace, ...args], options)
-  return { name, namespace, folder, env, kubectl, helm, wizard, saveValues, apply, deployAgain, isRunning }
+  return {
+    name,
+    namespace,
+    folder,
+    env,
+    kubectl,
+    helm,
+    wizard,
+    renderChart,
+    saveValues,
+    apply,
+    deployAgain,
+    isRunning,
+  }
 }
 
 export async function removeNamespace(client: LabClient, namespace: string): Promise<void> {

@@ -76,6 +76,7 @@ async function backUpByHand({ terminal, directory, release, chart }: Stage, bloc
   if (header?.namespace !== release.namespace || !header.version.startsWith(chart))
     throw new Error(`${values} lacks the namespace or the version`)
   copyFileSync(values, join(directory, 'values.yaml'))
+  await release.renderChart(values, header.version)
   return { backup, certificates }
 }
 

@@ -1,4 +1,3 @@
-import { join } from 'node:path'
 import type { RunbookBlock, RunbookCommandBlock } from '../../../../src/operate/runbook/write.ts'
 import type { Stage } from '../stage.ts'
 import { bucketKeys } from '../stores/bucket.ts'
@@ -50,7 +49,7 @@ export async function followSequence(
   blocks: readonly RunbookBlock[],
   knowledge: Knowledge,
 ): Promise<string | undefined> {
-  const { terminal, release } = stage
+  const { terminal } = stage
   let step = 0
   let safetyBackup: string | undefined
   let output = ''
@@ -76,8 +75,6 @@ export async function followSequence(
     const text = block.text
       .replace("VOLUMES='NAMES'", `VOLUMES='${rows.map(readName).join(' ')}'`)
       .replace("CERTIFICATES='FILE'", `CERTIFICATES='${knowledge.certificates}'`)
-      // The lab has no chart repository.
-      .replace(/vcluster --version=[^]*?--repo=\S+/, join(release.folder, 'chart'))
     if (step === 9 && hasStore() && !knowledge.lacksObjects) {
       // The reader overlooks that the sequence has ended. The restore must refuse.
       await followBlocks(terminal, [text], knowledge.backup)
