@@ -210,8 +210,8 @@ describe('in a shell', () => {
     () => {
       // Each trial makes one command of a block fail. `kubectl port-forward` is exempt because it runs in the
       // background and is checked with `kill -0`, and `curl` because `sh` gets no script from it and does
-      // nothing. `systemctl is-active` answers by failing, a dry run stops only at a rejection, and the backup
-      // of an external store does not depend on kubectl.
+      // nothing. `systemctl is-active` answers by failing, a dry run stops only at a rejection, and the
+      // backup of an external store does not depend on kubectl.
       const trials = recordCalls().flatMap((calls, index) =>
         calls.length < 2
           ? []

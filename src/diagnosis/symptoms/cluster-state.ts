@@ -43,7 +43,7 @@ const switchAgainStep = {
   text: 'If "Switch to the old data" was interrupted, the annotation says "volumes": run that script again.',
 }
 
-/** After a deployment, the workloads of an unfinished restore have replicas again, but their pods are gated. */
+/** After a deployment, the workloads of an unfinished restore have replicas again, but gated pods. */
 export const gatedRestoreCause: Cause = {
   title: 'A restore has not finished',
   proofPatternForRepairCommands: String.raw`vcluster-wizard/restore\b|${restoringAnnotationPattern.source}`,

@@ -17,7 +17,7 @@ export interface Interrupter {
     procedure: () => Promise<unknown>,
     pattern?: string,
   ) => Promise<string>
-  /** Holds the first call of the procedure that matches a pattern for `grep -E`, until the action has ended. */
+  /** Holds the procedure's first call that matches a pattern for `grep -E`, until the action has ended. */
   readonly actBefore: <Result>(
     pattern: string,
     action: () => Promise<void>,

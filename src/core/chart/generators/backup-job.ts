@@ -248,7 +248,7 @@ function formatSavingContainer(job: BackupJob): string {
   resources: *resources`
 }
 
-/** Kubernetes publishes this ConfigMap in every namespace. It is optional, so that no backup depends on it. */
+/** Every namespace has this ConfigMap. It is optional, so that no backup depends on it. */
 export const hostCaEnvItem =
   '- {name: HOST_CA, valueFrom: {configMapKeyRef: {name: kube-root-ca.crt, key: ca.crt, optional: true}}}'
 

@@ -137,7 +137,7 @@ function buildBucketBlocks(context: RunbookContext, bucket: BackupBucket): reado
   ]
 }
 
-/** Computes what the backup job does. The namespace of the release is gone, but every namespace has the CA. */
+/** Computes what the backup job does. The release's namespace is gone, but every namespace has the CA. */
 function buildPrintHostIdCommand(context: RunbookContext): PrintedCommand {
   const readAuthority = buildShellCommand(
     'kubectl get',

@@ -17,8 +17,8 @@ import type { RunbookContext } from '../runbook-context.ts'
 import type { BackupBucket, BackupLocation } from './backup-location.ts'
 
 // The copies of scheduled backups on the user's machine: `NAMESPACE-backups/SOURCE/FILE` in the folder of all
-// backups. Staging and production may name their backups alike, so each bucket URL and each volume is a source
-// of its own.
+// backups. Staging and production may name their backups alike, so each bucket URL and each volume is a
+// source of its own.
 
 const getCopiesFolder = ({ config }: RunbookContext): ShellWord =>
   concatShellWords(getBackupsPath(''), `${config.release.namespace}-backups/`)
@@ -35,7 +35,7 @@ export function getBucketSource({ url, endpoint }: BackupBucket): string {
 
 const printOtherFilesProgram = '{ print "Other file: " ENVIRON["root"] $0 }'
 
-/** Reads backups and their tags, `BACKUP.host-ID`, and prints each backup after its tags. Fails without one. */
+/** Reads backups and their tags, `BACKUP.host-ID`, and prints each after its tags. Fails without a backup. */
 const printBackupsProgram = `
       { file = $0; sub(/[.]host-[^.]*$/, "", file); tag = substr($0, length(file) + 2) }
       tag == "" { files[++count] = file; is_backup[file] = 1; next }
@@ -48,8 +48,8 @@ const printBackupsProgram = `
       }`
 
 /**
- * Prints the other files of the sources, and then the backups of this release, with the newest last. The search
- * starts in the folder of the copies, so that it does not depend on the path of the home.
+ * Prints the other files of the sources, and then the backups of this release, with the newest last. The
+ * search starts in the folder of the copies, so that it does not depend on the path of the home.
  */
 export function buildListCopiesCommands(
   context: RunbookContext,

@@ -48,8 +48,8 @@ export function buildReadRestoreStateCommand(
 }
 
 /**
- * Tests `$state`. A deployment resets the replicas, but not the gate. A mark alone is left over if the control
- * plane runs.
+ * Tests `$state`. A deployment resets the replicas, but not the gate. A mark alone is left over if the
+ * control plane runs.
  */
 export const noUnfinishedRestoreTest = shellCode`case "$state" in 0,[a-z]* | *,${restoreGate}) false ;; esac`
 

@@ -27,8 +27,8 @@ const gateNames = '{.spec.template.spec.schedulingGates[*].name}'
 const runLabel = 'vcluster-wizard/rebuild'
 
 /**
- * A run leaves these shell variables to the next, in one annotation and separated by commas. `snapshot` is the
- * name of a file without its folder, because the next run may have another home.
+ * A run leaves these shell variables to the next, in one annotation and separated by commas. `snapshot` is
+ * the name of a file without its folder, because the next run may have another home.
  */
 const savedVariables = [
   'old_revision',
