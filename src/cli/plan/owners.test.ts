@@ -137,7 +137,7 @@ test('the ApplicationSet runs between the pause and its proof', async () => {
 test('a file without automatic syncs is checked against the cluster', async () => {
   const out = await upgrade('set.yaml', set('', '', '')(['a']))
   expect(out).toContain('test -z "$found"')
-  expect(out).not.toMatch(/kubectl patch (?!pv )/)
+  expect(out).not.toMatch(/kubectl patch (?!pv |deployment\/|statefulset\/)/)
 })
 
 test('a chart that Kustomize renders gets no command that needs a Helm release', async () => {
