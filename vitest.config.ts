@@ -16,7 +16,7 @@ export default defineConfig({
     // it takes longer than it saves.
     execArgv: ['--max-semi-space-size=64', '--no-turbo-inlining'],
     // Keeps compiled modules for the next run.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     // Failures show whole values.
     chaiConfig: { truncateThreshold: 1000 },
     env: buildClockEnv(),

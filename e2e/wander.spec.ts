@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { test } from './page.ts'
 import { type Visit, walks } from './wander/actions.ts'
 import { wander } from './wander/visitor.ts'
@@ -40,7 +40,7 @@ test('the laws hold in the sequences that once broke them', async ({ wizard, pag
 
 for (const screen of isExhaustive ? screens : []) {
   // A browser is too slow for shrinking. The report names each action instead.
-  const sampled = fc.sample(walks(5, 6), {
+  const sampled = await fc.sample(walks(5, 6), {
     seed: seed + screen.width,
     numRuns: 2,
   })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { FieldEntry, FieldFormat } from '../../src/wizard/form/step.ts'
 import { execFileSync } from '../../src/testing/child-process.setup.ts'
 

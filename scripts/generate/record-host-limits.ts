@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { loadChartOfMinor } from '../../src/core/chart/load-version.ts'
 import { hostFactCommands, parseKubectlOutput } from '../../src/core/cluster/host/index.ts'
 import { defaultConfig } from '../../src/core/config.ts'
@@ -82,9 +82,11 @@ const overrides = fc.constantFrom<JsonObject>(
     },
   },
 )
-const cases = fc
-  .sample(fc.record({ limits, hard, overrides }), { seed: Number(options.seed), numRuns: 40, unbiased: true })
-  .map((sample, index) => ({ ...sample, namespace: `limits-${options.seed}-${index}` }))
+const samples = await fc.sample(fc.noBias(fc.record({ limits, hard, overrides })), {
+  seed: Number(options.seed),
+  numRuns: 40,
+})
+const cases = samples.map((sample, index) => ({ ...sample, namespace: `limits-${options.seed}-${index}` }))
 
 const policies = cases.flatMap(({ namespace, ...sample }) => [
   { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },

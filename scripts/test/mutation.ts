@@ -35,6 +35,7 @@ async function mutantsOf(sources: readonly string[]): Promise<readonly Mutant[]>
   }))
   const { mutants } = await new Instrumenter(silent).instrument(files, {
     plugins: null,
+    legacyDecorators: false,
     excludedMutations: [],
     ignorers: [wording],
   })

@@ -1,5 +1,5 @@
 import { screen, waitFor, within } from '@testing-library/react'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
 import { loadChartOfMinor } from '../core/chart/load-version.ts'
 import { buildInstallationModel, judgeWorstCaseSurvival } from '../core/cluster/failures/index.ts'
@@ -129,7 +129,7 @@ const anyConfig = fc.tuple(
   fc.array(anyEdit, { maxLength: 3 }),
 )
 
-test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ id }) => {
+test.each(allPresets)('status, diagram and counts agree after edits of $id', async ({ id }) => {
   const agree = fc.property(anyConfig, ([cluster, edits]) => {
     const config = applyPatch(startingPoint(id, cluster), { edits })
     const view = viewAt(config)
@@ -166,7 +166,7 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
     expect([tone, title === status.title || title.includes(' is down: ')]).toEqual(['error', true])
     expect(Object.values(steps.summaries).join()).not.toMatch(/survives/i)
   })
-  fc.assert(agree, { numRuns: runsOf(8) })
+  await fc.assert(agree, { numRuns: runsOf(8) })
 })
 
 /** The ways to keep the pods of a component apart, sound and unsound. */
@@ -211,7 +211,7 @@ const anyScheduling = fc
   )
   .map(([cluster, ...edits]) => applyPatch(startingPoint('ha', cluster), { edits: edits.flat() }))
 
-test('an amber diagram has a warning with a fix, and crowded pods have one about anti-affinity', () => {
+test('an amber diagram has a warning with a fix, and crowded pods have one about anti-affinity', async () => {
   const tones = new Set<string>()
   const agree = fc.property(anyScheduling, (config) => {
     const view = viewAt(config)
@@ -228,7 +228,7 @@ test('an amber diagram has a warning with a fix, and crowded pods have one about
     expect(tone === 'warning' && fixable.length === 0).toBe(false)
     expect(sharing.length > 0).toBe(crowdedPodNames.length > 0)
   })
-  fc.assert(agree, { numRuns: runsOf(300) })
+  await fc.assert(agree, { numRuns: runsOf(300) })
   expect([...tones].toSorted()).toEqual(['ok', 'plain', 'warning'])
 })
 

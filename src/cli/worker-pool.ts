@@ -45,7 +45,7 @@ function pickLessBusyThread(first: Thread, second: Thread): Thread {
 function listenToWorker(worker: Worker): Thread {
   const pendingJobs: PendingJob[] = []
   worker.on('message', (answers: Uint8Array) => pendingJobs.shift()?.resolve(answers))
-  worker.on('error', (error) => {
+  worker.on('error', (error: Error) => {
     const failedJobs = pendingJobs.splice(0)
     for (const job of failedJobs) job.reject(error)
   })

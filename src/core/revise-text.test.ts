@@ -74,8 +74,8 @@ const commentsOf = (text: string): readonly string[] =>
     .map(({ start, end }) => text.slice(start, end))
 const catalog = await loadCatalog('0.36')
 
-test('recorded values can be changed to the settings of others', () =>
-  assert(
+test('recorded values can be changed to the settings of others', async () =>
+  await assert(
     property(constantFrom(...recorded), constantFrom(...recorded), nat(8), (text, other, changes) => {
       const chart = catalog?.defaults ?? {}
       const values = valuesOf(text)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { setLanguage } from '../i18n/index.ts'
 import { loadFirstPaintTranslations, loadDiagnosisTranslations } from '../i18n/languages.ts'
@@ -98,18 +98,21 @@ Containers:
     Image:    postgres:17
 ${events}`
 
-describe('somebody else’s pod', () => {
-  /** A text that each pattern matches, as far as it can be generated. */
-  const samples = symptoms.flatMap(({ id, patterns }) =>
-    patterns.flatMap((pattern) => {
-      try {
-        const [text = ''] = fc.sample(fc.stringMatching(new RegExp(pattern.source)), { numRuns: 1, seed: 1 })
-        return text.includes('system:serviceaccount:') ? [] : [[id, text.replaceAll(/\s+/g, ' ')] as const]
-      } catch {
-        return []
-      }
-    }),
-  )
+/** A text that the pattern matches, as far as it can be generated. */
+async function generateMatch({ source }: RegExp): Promise<readonly string[]> {
+  try {
+    const texts = await fc.sample(fc.stringMatching(new RegExp(source)), { numRuns: 1, seed: 1 })
+    return texts.filter((text) => !text.includes('system:serviceaccount:'))
+  } catch {
+    return []
+  }
+}
+
+describe('somebody else’s pod', async () => {
+  const samples: (readonly [id: string, text: string])[] = []
+  for (const { id, patterns } of symptoms)
+    for (const pattern of patterns)
+      for (const text of await generateMatch(pattern)) samples.push([id, text.replaceAll(/\s+/g, ' ')])
 
   test('no known symptom leads to a command that changes it', () => {
     expect(new Set(samples.map(([id]) => id)).size).toBeGreaterThan(250)

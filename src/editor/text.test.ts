@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { restoreFileFormat, formatHoverMarkdown, findMinimalEdit, stripBomAndCrlf } from './text.ts'
 
@@ -10,9 +10,9 @@ test('replaces only the changed part', () =>
 test('does not count a repeated character on both sides', () =>
   expect(findMinimalEdit('aa', 'aaa')).toEqual({ start: 2, end: 2, text: 'a' }))
 
-test('produces the new text when applied', () => {
+test('produces the new text when applied', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', '\n') })
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       const edit = findMinimalEdit(before, after)
       const result = edit ? before.slice(0, edit.start) + edit.text + before.slice(edit.end) : before

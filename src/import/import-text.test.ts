@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
@@ -184,9 +184,9 @@ describe('for any text', () => {
     { requiredKeys: [] },
   )
 
-  it('returns a bounded and consistent result', () =>
-    fc.assert(
-      fc.asyncProperty(fc.oneof(damaged, fc.string()), options, async (text, given) => {
+  it('returns a bounded and consistent result', async () =>
+    await fc.assert(
+      fc.property(fc.oneof(damaged, fc.string()), options, async (text, given) => {
         const result = await importText(text, given)
         expect(problemsOf(result, text)).toEqual([])
       }),

@@ -69,17 +69,15 @@ export function recorded({ catalog }: OpenedChartPackage, file?: string): Input[
     [`0.${parseMinorNumber(catalog.minor)}`, ...chartMinorsNewestFirst]
       .map(cases)
       .find((text) => existsSync(text)) ?? ''
-  return (
-    readCases(file ?? own)
-      .filter((testCase) => !testCase.chart && testCase.expect.errorKind !== 'values')
-      // Helm 4.2 accepts this character and Helm 3 does not, so the case says nothing about a chart.
-      .filter(({ id }) => id !== 'coverage-delete-character-in-a-value')
-      // Helm 4 shows a two-part version to templates as it is, but a cluster always has three parts.
-      .map(({ id, release: to, kubeVersion, values }) => ({
-        id,
-        release: to,
-        values,
-        kubeVersion: kubeVersion.replace(/^(v?\d+\.\d+)$/, '$1.0'),
-      }))
-  )
+  return readCases(file ?? own)
+    .filter((testCase) => !testCase.chart && testCase.expect.errorKind !== 'values')
+    // Helm 4.2 accepts this character and Helm 3 does not, so the case says nothing about a chart.
+    .filter(({ id }) => id !== 'coverage-delete-character-in-a-value')
+    // Helm 4 shows a two-part version to templates as it is, but a cluster always has three parts.
+    .map(({ id, release: to, kubeVersion, values }) => ({
+      id,
+      release: to,
+      values,
+      kubeVersion: kubeVersion.replace(/^(v?\d+\.\d+)$/, '$1.0'),
+    }))
 }

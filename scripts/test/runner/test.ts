@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import type { JsonTestResults } from 'vitest/reporters'
+import type { JsonTestResults } from 'vitest/node'
 import { buildClockEnv } from '../../../src/testing/clock.setup.ts'
 import { affectedTests, changedFiles } from './affected-tests.ts'
 import { readSources } from './imports.ts'

@@ -1,5 +1,5 @@
 import { relative } from 'node:path'
-import type { JsonTestResults } from 'vitest/reporters'
+import type { JsonTestResults } from 'vitest/node'
 import type { Tally } from './run-steps.ts'
 
 const maxReasonLength = 200

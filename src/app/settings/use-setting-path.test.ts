@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parseValuesPath } from '../../core/index.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
@@ -35,21 +35,21 @@ test.each([
 })
 
 describe('every path', () => {
-  test('can be parsed from its text', () => {
+  test('can be parsed from its text', async () => {
     const key = fc.oneof(
       fc.string({ unit: 'grapheme', maxLength: 20 }),
       fc.constantFrom('[]', '*', '0', '__proto__', 'a.b'),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(key, { minLength: 1, maxLength: 8 }), (path) => {
         expect(parseValuesPath(formatFullPath(path))).toEqual(path)
       }),
     )
   })
 
-  test('has a unique text', () => {
+  test('has a unique text', async () => {
     const paths = fc.array(fc.string({ maxLength: 6 }), { minLength: 1, maxLength: 4 })
-    fc.assert(
+    await fc.assert(
       fc.property(paths, paths, (a, b) => {
         expect(formatFullPath(a) === formatFullPath(b)).toBe(JSON.stringify(a) === JSON.stringify(b))
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import argoSchema from '../../core/exchange/installers/shared/schemas/argocd-application.json' with { type: 'json' }
 import fluxSchema from '../../core/exchange/installers/shared/schemas/flux-helm-release.json' with { type: 'json' }
@@ -209,7 +209,7 @@ test.each(Object.entries(subjects))(
     // Each field is tried once with a plain value, and then some with any value, in a folder or as a single
     // file.
     const examples = sampleOf(paths, 15).map((path): [Path, Json, boolean] => [path, 'other', false])
-    await fc.assert(fc.asyncProperty(fc.constantFrom(...paths), values, fc.boolean(), check), {
+    await fc.assert(fc.property(fc.constantFrom(...paths), values, fc.boolean(), check), {
       examples,
       numRuns: examples.length + runsOf(30),
       endOnFailure: true,

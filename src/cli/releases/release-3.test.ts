@@ -64,7 +64,7 @@ function summary(result: Api.Diagnosis): readonly unknown[] {
     case 'nothing':
       return [result.answer, ...result.because]
     default:
-      return result satisfies never
+      throw new Error(`unknown answer: ${JSON.stringify(result satisfies never)}`)
   }
 }
 

@@ -1,4 +1,4 @@
-import { assert, asyncProperty, oneof } from 'fast-check'
+import { assert, property, oneof } from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   anyMarkedLine,
@@ -72,7 +72,7 @@ test('a secret in any place and spelling is in no report', async () => {
     anyMarkedYaml.map((text) => `${text.replaceAll(/^(?=.)/gm, '# ')}telemetry: {enabled: true}\n`),
     anyMarkedYaml,
   )
-  await assert(asyncProperty(files, anyMarkedLine, expectNoSecret), {
+  await assert(property(files, anyMarkedLine, expectNoSecret), {
     numRuns: runsOf(6),
     endOnFailure: true,
   })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runsOf, seed } from '../../testing/test-depth.setup.ts'
 import { applyEditToValues } from '../apply.ts'
@@ -51,6 +51,6 @@ test.each([
       const quoted = JSON.stringify(typed.replace(': ', separator))
       expect(edits.reduce(applyEditToValues, overrides)).toEqual(parse(writeFile(path, before + quoted)))
     })
-    fc.assert(keepsText, { seed, numRuns: runsOf(200) })
+    await fc.assert(keepsText, { seed, numRuns: runsOf(200) })
   },
 )

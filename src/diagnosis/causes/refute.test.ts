@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Defect, defects } from '../../core/chart/facts/defects.ts'
 import type { Json, JsonObject } from '../../core/text/json.ts'
@@ -106,7 +106,7 @@ const unrelated = fc.dictionary(fc.constantFrom('telemetry', 'plugins', 'logging
 describe.each(symptoms.filter(({ causes }) => causes).map((symptom) => [symptom.id, symptom] as const))(
   '%s',
   (_, symptom) => {
-    test('a file that fits a cause keeps it, and one that contradicts it drops it', () => {
+    test('a file that fits a cause keeps it, and one that contradicts it drops it', async () => {
       for (const [index, cause] of (symptom.causes ?? []).entries()) {
         const details = shownBy(symptom, index)
         const { fitting, contradictions } = filesFor(cause)
@@ -118,7 +118,7 @@ describe.each(symptoms.filter(({ causes }) => causes).map((symptom) => [symptom.
             ) ?? false
           )
         }
-        fc.assert(
+        await fc.assert(
           fc.property(unrelated, (others) => {
             const kept = [noFile, fitting].map((file) => isFound(file, others))
             const despite = contradictions.filter((change) => isFound({ ...fitting, ...change }, others))

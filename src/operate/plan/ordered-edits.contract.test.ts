@@ -1,4 +1,4 @@
-import { assert, asyncProperty, constantFrom, subarray } from 'fast-check'
+import { assert, property, constantFrom, subarray } from 'fast-check'
 import { expect, test } from 'vitest'
 import { applyEditToValues } from '../../core/apply.ts'
 import { nestedValues } from '../../core/cluster/changes/rendered-release.fixture.ts'
@@ -65,22 +65,17 @@ async function planChange(from: End, to: End) {
 test('after the edits that a plan prints, a second plan has no new error', async () => {
   let editCount = 0
   const anySettings = subarray(settings, { maxLength: 3 })
-  const property = asyncProperty(
-    constantFrom(...routes),
-    anySettings,
-    anySettings,
-    async (route, running, added) => {
-      const [oldChart = '', newChart = ''] = route.split(' ')
-      const from: End = [oldChart, nestedValues(Object.assign({}, ...running))]
-      const values = nestedValues(Object.assign({}, ...running, ...added))
-      const { edits, errors } = await planChange(from, [newChart, values])
-      if (edits.length === 0) return
-      editCount += edits.length
-      const second = await planChange(from, [newChart, edits.reduce(applyEditToValues, values)])
-      expect(second.errors.filter((error) => !errors.includes(error))).toEqual([])
-    },
-  )
-  await assert(property, {
+  const law = property(constantFrom(...routes), anySettings, anySettings, async (route, running, added) => {
+    const [oldChart = '', newChart = ''] = route.split(' ')
+    const from: End = [oldChart, nestedValues(Object.assign({}, ...running))]
+    const values = nestedValues(Object.assign({}, ...running, ...added))
+    const { edits, errors } = await planChange(from, [newChart, values])
+    if (edits.length === 0) return
+    editCount += edits.length
+    const second = await planChange(from, [newChart, edits.reduce(applyEditToValues, values)])
+    expect(second.errors.filter((error) => !errors.includes(error))).toEqual([])
+  })
+  await assert(law, {
     seed,
     numRuns: runsOf(600),
     examples: [

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { hostileText } from '../../core/exchange/installers/shared/hostile-text.arbitrary.ts'
 import { formatRunbookMarkdown } from './runbook.ts'
@@ -21,8 +21,8 @@ function codeOf(markdown: string): readonly string[] | null {
 
 const command = (text: string): RunbookBlock => ({ kind: 'command', programCalls: [], text })
 
-test('keeps code unchanged', () => {
-  fc.assert(
+test('keeps code unchanged', async () => {
+  await fc.assert(
     fc.property(fc.array(hostileText, { maxLength: 4 }), hostileText, (texts, name) => {
       const blocks: readonly RunbookBlock[] = [
         ...texts.map(command),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { evaluateRepository, toPlainJson } from '../../repositories/index.ts'
 import { addScriptAndModuleClusters } from '../../repositories/trace/installers/installers.ts'
@@ -95,7 +95,7 @@ describe.each(targets)('several virtual clusters for %s', (target) => {
   )
 })
 
-test('for any names, what the user typed reaches each virtual cluster as typed, except for the placeholder', () => {
+test('for any names, what the user typed reaches each virtual cluster as typed, except for the placeholder', async () => {
   const word = fc.constantFrom('dev', 'prod', 'data', 'etcd', 'a', 'a-b', 'example', 'vcluster')
   const gap = fc.constantFrom('.', '/', '-', ':', '://', '.vcluster-', '@', '?', ' ', '\n', '.reach-')
   const text = fc
@@ -130,5 +130,5 @@ test('for any names, what the user typed reaches each virtual cluster as typed, 
       )
     },
   )
-  fc.assert(property, { numRuns: 20 })
+  await fc.assert(property, { numRuns: 20 })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { stringify } from 'yaml'
 import { nestedValues } from '../../core/cluster/changes/rendered-release.fixture.ts'
@@ -115,15 +115,15 @@ const planters = [
   ),
 ]
 
-test('no part of a password remains in the values, in any form or place', { timeout: 120_000 }, () => {
+test('no part of a password remains in the values, in any form or place', { timeout: 120_000 }, async () => {
   const property = fc.property(password, (text) => {
     const shown = planters.map((plant) => JSON.stringify(redact(nestedValues(plant(text))).values))
     expect(shown.filter((item) => mark.test(item))).toEqual([])
   })
-  fc.assert(property, { numRuns: runsOf(100) })
+  await fc.assert(property, { numRuns: runsOf(100) })
 })
 
-test('nor in a link, an address, a draft, a report or a folder', { timeout: 120_000 }, () => {
+test('nor in a link, an address, a draft, a report or a folder', { timeout: 120_000 }, async () => {
   const property = fc.property(password, fc.constantFrom(...planters), (secret, plant) => {
     const overrides = nestedValues(plant(secret))
     const text = stringify(overrides)
@@ -138,5 +138,5 @@ test('nor in a link, an address, a draft, a report or a folder', { timeout: 120_
     expect(opened).toMatchObject([{ ok: true }, { ok: true }])
     expect(JSON.stringify([redactText(text), draft, opened, folder])).not.toMatch(mark)
   })
-  fc.assert(property, { numRuns: runsOf(200) })
+  await fc.assert(property, { numRuns: runsOf(200) })
 })

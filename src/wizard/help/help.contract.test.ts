@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
 import { loadCatalog } from '../../core/chart/catalog/load-catalog.ts'
@@ -131,9 +131,9 @@ describe('findHelpText', () => {
   /** Free keys. No chart has a key with a slash. */
   const key = fc.string({ maxLength: 20 }).map((text) => `${text}/x`)
 
-  test('finds list items by index and free keys by any name', () => {
+  test('finds list items by index and free keys by any name', async () => {
     const paths = fc.constantFrom(...help.map(({ path }) => path))
-    fc.assert(
+    await fc.assert(
       fc.property(paths, fc.nat({ max: 999 }), key, (path, index, name) => {
         const concrete = segments(path).map((segment) => {
           if (segment === '[]') return String(index)
@@ -160,8 +160,8 @@ describe('findHelpText', () => {
     expect(findHelpText(path)).toBeUndefined()
   })
 
-  test('accepts any path', () => {
-    fc.assert(
+  test('accepts any path', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string()), (path) => {
         expect(() => findHelpText(path)).not.toThrow()
       }),

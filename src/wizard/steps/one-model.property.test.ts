@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { buildInstallationModel, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
 import { buildExampleConfig } from '../../core/derive.ts'
@@ -48,7 +48,7 @@ const hosts = fc
 const valuesWith = (settings: JsonObject) =>
   Object.entries(settings).reduce((values, [path, value]) => setAtPath(values, path.split('.'), value), {})
 
-test('the rules and the picture agree on what stays Pending, and on what shares a node', () => {
+test('the rules and the picture agree on what stays Pending, and on what shares a node', async () => {
   const parts = fc.constantFrom('controlPlane', 'etcd', 'coredns')
   const property = fc.property(
     parts,
@@ -83,7 +83,7 @@ test('the rules and the picture agree on what stays Pending, and on what shares 
       expect(isPending || says(/antiaffinity-missing|etcd-a\w*ffinity/)).toBe(isPending || isCrowded)
     },
   )
-  fc.assert(property, { numRuns: isExhaustive ? 2000 : 150 })
+  await fc.assert(property, { numRuns: isExhaustive ? 2000 : 150 })
 }, 300_000)
 
 const template = { metadata: { name: 'data' }, spec: { resources: { requests: { storage: '100Gi' } } } }

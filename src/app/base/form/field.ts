@@ -45,6 +45,8 @@ export const createParserSchema = <Value, Content = string>(
     const parsed = parse(content)
     if (parsed.ok) return parsed.value
     issues.push({ code: 'custom', message: parsed.reason, input: content, params: { line: parsed.line } })
+    // zod ignores the result once there is an issue.
+    // oxlint-disable-next-line typescript/no-unsafe-never
     return z.NEVER
   })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Json } from '../../../core/index.ts'
 import { createOptionCodec } from './codecs.ts'
@@ -88,8 +88,8 @@ const json = fc.letrec<{ value: Json }>((tie) => ({
   ),
 })).value
 
-test('reads back YAML that it wrote', () => {
-  fc.assert(
+test('reads back YAML that it wrote', async () => {
+  await fc.assert(
     fc.property(fc.dictionary(word, json, { minKeys: 1, noNullPrototype: true }), (map) => {
       const codec = createYamlCodec({ type: 'object' })
       expect(codec.contentParser.safeParse(codec.toContent(map))).toEqual({ success: true, data: map })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { toFormFieldName } from './field-name.ts'
 
@@ -16,16 +16,16 @@ const paths = fc.array(
   },
 )
 
-test('escapes every character that react-hook-form treats as a separator', () => {
-  fc.assert(
+test('escapes every character that react-hook-form treats as a separator', async () => {
+  await fc.assert(
     fc.property(paths, (path) => {
       expect(toFormFieldName(path)).not.toMatch(/[.,[\]"']/)
     }),
   )
 })
 
-test('creates different names for different paths', () => {
-  fc.assert(
+test('creates different names for different paths', async () => {
+  await fc.assert(
     fc.property(paths, paths, (first, other) => {
       expect(toFormFieldName(first) === toFormFieldName(other)).toBe(
         JSON.stringify(first) === JSON.stringify(other),

@@ -57,16 +57,6 @@ const wordsByType: Readonly<Record<string, () => readonly string[]>> = {
   object: () => [t`a map`],
 }
 
-/** Matches the end of the library's message for a missing key: `… required property "name".` */
-const missingKeyPattern = /"(?<key>.*)"\.$/s
-
-/**
- * Matches the end of the location of a format error: `/format` or `/allOf/1/format`. Helm's patterns have
- * Go's syntax, so our validator gives each `pattern` to the library as a custom `format`. If a setting
- * already has a format, the custom format becomes the second item of an `allOf`.
- */
-const formatSuffixPattern = /(\/allOf\/1)?\/format$/
-
 const additionalPropertiesSuffixPattern = /\/additionalProperties$/
 
 /** Returns a message and a path for each error that is worth showing, up to `maxRejections`. */
@@ -110,31 +100,22 @@ function describeError(context: ErrorContext): string | null {
     case 'false':
       return describeUnknownKey(context)
     case 'required':
-      return t`${settingName} needs "${readMissingKey(error)}".`
+      return t`${settingName} needs "${error.params?.missingProperty ?? ''}".`
     case 'type':
     case 'oneOf':
     case 'anyOf':
       return t`${settingName} must be ${describeExpectedType(keywordValue)}, but this is ${describeValue(getAtPath(values, path))}.`
     case 'minLength':
       return t`${settingName} must not be empty.`
+    case 'pattern':
     case 'format':
-      return t`${settingName} must match ${JSON.stringify(findPatternOrFormat(context))}.`
+    case 'const':
+      return t`${settingName} must match ${JSON.stringify(keywordValue)}.`
     case 'enum':
       return t`${settingName} must be one of ${(keywordValue as readonly string[]).join(', ')}.`
     default:
       return containerKeywords.has(error.keyword) ? null : t`${settingName} is not valid: ${error.error}`
   }
-}
-
-/** The library gives the missing key only in its message. */
-function readMissingKey({ error: libraryMessage }: SchemaError): string {
-  return missingKeyPattern.exec(libraryMessage)?.groups?.['key'] ?? ''
-}
-
-/** Finds the pattern or format of the original schema that a format error is about. */
-function findPatternOrFormat({ schema, error }: ErrorContext): Json | undefined {
-  const settingSchema = findInSchema(schema, error.keywordLocation.replace(formatSuffixPattern, ''))
-  return isObject(settingSchema) ? (settingSchema['pattern'] ?? settingSchema['format']) : undefined
 }
 
 function describeUnknownKey(context: ErrorContext): string {

@@ -10,7 +10,7 @@ const workLimits = { ...defaultRenderLimits, steps: 5_000_000 }
 
 /**
  * The work that the patterns of the current validation may still do. It is global because the validation
- * library calls the matching functions from a global table, without any context.
+ * library calls the matching function without any context.
  */
 let workBudget = new WorkBudget(workLimits)
 
@@ -36,18 +36,4 @@ export function resetPatternWorkBudget(): void {
 /** @throws HelmError if Go cannot parse the pattern, or if the budget is used up */
 export function matchesGoPattern(pattern: string, text: string): boolean {
   return new GoRegex(pattern, (steps) => workBudget.chargeSteps(steps)).matches(text)
-}
-
-const maxSimplePatternLength = 99
-
-/** The syntax for one character in a pattern: a literal, an escaped dot, or a class such as `[a-z]`. */
-const characterSyntax = String.raw`(?:[^\\*+?{}()|[\]]|\\\.|\[\^?[\w.-]+\])`
-/** The syntax for a repetition: `*` or `+`, but not after the anchors `^` and `$`. */
-const repetitionSyntax = '(?<![$^])[*+]'
-/** Matches a pattern of single characters with at most one repetition: `.*`, `^x-`, `^[a-z]+$`. */
-const simplePatternSyntax = new RegExp(`^${characterSyntax}*(?:${repetitionSyntax})?${characterSyntax}*$`)
-
-/** Checks whether a pattern is so simple that JavaScript matches it quickly, and just as Go does. */
-export function isPatternSafeInJavaScript(pattern: string): boolean {
-  return pattern.length <= maxSimplePatternLength && simplePatternSyntax.test(pattern)
 }

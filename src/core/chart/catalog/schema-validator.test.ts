@@ -32,9 +32,16 @@ const references: Readonly<Record<string, JsonObject>> = {
 }
 
 test.each(Object.entries(references))('follows references %s', (_name, schema) => {
-  for (const isQuick of [true, false]) {
-    const validator = new SchemaValidator(schema, { stopsAtFirstError: isQuick })
-    expect(validator.validate({ port: 1 })).toEqual([])
-    expect(validator.validate({ port: 'one' }).map(({ keyword }) => keyword)).toContain('type')
-  }
+  const validator = new SchemaValidator(schema)
+  expect([validator.accepts({ port: 1 }), validator.accepts({ port: 'one' })]).toEqual([true, false])
+  expect(validator.validate({ port: 1 })).toEqual([])
+  expect(validator.validate({ port: 'one' }).map(({ keyword }) => keyword)).toContain('type')
+})
+
+test('reads draft 6 and a mix of drafts, and checks a setting that is called $schema', () => {
+  const validator = new SchemaValidator({
+    $schema: 'http://json-schema.org/draft-06/schema#',
+    properties: { $schema: { $schema: 'http://json-schema.org/draft-04/schema#', type: 'integer' } },
+  })
+  expect([validator.accepts({ $schema: 1 }), validator.accepts({ $schema: 'one' })]).toEqual([true, false])
 })

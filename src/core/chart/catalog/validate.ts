@@ -31,12 +31,8 @@ export interface HelmRejection {
 // eslint-disable-next-line no-control-regex
 const forbiddenCharacterPattern = /[\u007f-\u0084\u0086-\u009f\ufffe\uffff\p{Surrogate}]/u
 
-const getFirstErrorValidator = /* @__PURE__ */ memoizePerObject(
-  (schema: JsonObject) => new SchemaValidator(schema, { stopsAtFirstError: true }),
-)
-
-export const getAllErrorsValidator = /* @__PURE__ */ memoizePerObject(
-  (schema: JsonObject) => new SchemaValidator(schema, { stopsAtFirstError: false }),
+export const getValidator = /* @__PURE__ */ memoizePerObject(
+  (schema: JsonObject) => new SchemaValidator(schema),
 )
 
 /**
@@ -49,16 +45,13 @@ export function validateValues(catalog: Catalog, values: JsonObject): HelmReject
   const controlCharacterRejection = findControlCharacterRejection(changedValues)
   if (controlCharacterRejection) return [controlCharacterRejection]
   try {
-    const areChangesValid =
-      getFirstErrorValidator(getSchemaOfExactVersion(catalog)).validate(changedValues).length === 0
+    const areChangesValid = getValidator(getSchemaOfExactVersion(catalog)).accepts(changedValues)
     // The changed values alone can seem invalid because they lack a required key that the defaults have. The
     // rejections therefore come from validating the whole values.
     return areChangesValid ? [] : listSchemaRejections(catalog, values)
   } catch (error) {
-    // The validation library passes all its errors as arguments of one call, which overflows the stack if
-    // there are several hundred thousand.
     if (error instanceof RangeError)
-      return [{ kind: 'schema', message: t`The values violate the schema in too many places to list.` }]
+      return [{ kind: 'schema', message: t`The schema of the chart refers to itself without end.` }]
     // A pattern in the schema is invalid, or takes too much work.
     if (error instanceof HelmError) return [{ kind: 'schema', message: error.message }]
     throw error
@@ -67,12 +60,12 @@ export function validateValues(catalog: Catalog, values: JsonObject): HelmReject
 
 /** Creates and caches the validator of a chart ahead of the first call of `validateValues`. */
 export function prepareValidation(catalog: Catalog): void {
-  getFirstErrorValidator(getSchemaOfExactVersion(catalog))
+  getValidator(getSchemaOfExactVersion(catalog))
 }
 
 function listSchemaRejections(catalog: Catalog, values: JsonObject): HelmRejection[] {
   const schema = getSchemaOfExactVersion(catalog)
-  const schemaErrors = getAllErrorsValidator(schema).validate(values)
+  const schemaErrors = getValidator(schema).validate(values)
   const rejections = explainSchemaErrors(schema, values, schemaErrors, getBuiltInChartMinor(catalog))
   return rejections.map((rejection) => rewordIfAddedInLaterPatch(catalog, rejection))
 }

@@ -161,7 +161,7 @@ test.each(endsOf(chartMinorsNewestFirst))(
     const version = await loadChartOfMinor(minor)
     if (!version) throw new Error(`no chart ${minor}`)
     const counts: Record<string, number> = {}
-    assert(
+    await assert(
       property(generateOverrides(createValuesMerger(version)({})), (overrides) => {
         expect(checkOrigins(version, overrides, counts)).toEqual([])
       }),

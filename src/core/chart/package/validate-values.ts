@@ -1,9 +1,5 @@
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
-import {
-  getAllErrorsValidator,
-  type HelmRejection,
-  findControlCharacterRejection,
-} from '../catalog/validate.ts'
+import { getValidator, type HelmRejection, findControlCharacterRejection } from '../catalog/validate.ts'
 import type { ParsedChart } from './chart.ts'
 import { explainSchemaErrors } from '../catalog/explain-schema-errors.ts'
 
@@ -30,7 +26,7 @@ function validateSection(chart: ParsedChart, values: JsonObject, sectionPath: Pa
 }
 
 function validateAgainstSchema(schema: JsonObject, values: JsonObject, sectionPath: Path): HelmRejection[] {
-  const allViolations = getAllErrorsValidator(schema).validate(values)
+  const allViolations = getValidator(schema).validate(values)
   return explainSchemaErrors(schema, values, allViolations).map((rejection) => ({
     ...rejection,
     path: [...sectionPath, ...(rejection.path ?? [])],

@@ -129,9 +129,9 @@ describe.each(endsOf(chartMinorsNewestFirst))('%s with any values', async (minor
   )
   const release = { name: 'a', namespace: 'b', isUpgrade: false }
 
-  test('renders, or returns a reason', () => {
+  test('renders, or returns a reason', async () => {
     let rendered = 0
-    assert(
+    await assert(
       property(overrides, constantFrom('1.26', 'v1.31.1', '1.35'), (given, kubeVersion) => {
         const result = renderValues(version, { textOrValues: JSON.stringify(given), release, kubeVersion })
         expect(isPlain(result)).toBe(true)
@@ -142,8 +142,8 @@ describe.each(endsOf(chartMinorsNewestFirst))('%s with any values', async (minor
     expect(rendered).toBeGreaterThan(0)
   })
 
-  test('has the same result after minimising and writing the values', () => {
-    assert(
+  test('has the same result after minimising and writing the values', async () => {
+    await assert(
       property(overrides, (input) => {
         const effective = computeEffectiveValues(defaults, input)
         const least = minimiseOverrides(defaults, input)

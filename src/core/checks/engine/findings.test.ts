@@ -219,7 +219,7 @@ test('a typo in the number of replicas does not exhaust memory', async () => {
 
 test('checks values of any type without a crash', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.tuple(place, anything), { maxLength: 4 }),
       fc.constantFrom('0.20', '0.24', '0.30', '0.36'),
       fc.boolean(),

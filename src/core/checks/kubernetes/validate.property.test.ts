@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
@@ -26,8 +26,8 @@ const placesIn = (value: Json, at: Path = []): readonly Path[] =>
 
 const places = objects.flatMap((object) => placesIn(object).map((path) => ({ object, path })))
 
-test('any value in any place of an object is accepted, or rejected with a reason', () => {
-  fc.assert(
+test('any value in any place of an object is accepted, or rejected with a reason', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...places), fc.jsonValue({ maxDepth: 3 }), ({ object, path }, value) => {
       const found = validateObjects([setAtPath(object, path, value as Json)], 36)
       expect(found.filter(({ reason }) => reason === '')).toEqual([])

@@ -65,8 +65,8 @@ it('agrees with Helm on what is readable and valid', () => {
   expect(recorded.filter((sample) => refuses(sample) !== helmRejects(sample)).map(({ id }) => id)).toEqual([])
 })
 
-it('answers every question about any truncated text', () => {
-  assert(
+it('answers every question about any truncated text', async () => {
+  await assert(
     property(
       nat(),
       nat(),
@@ -87,8 +87,8 @@ it('answers every question about any truncated text', () => {
   )
 })
 
-it('suggests no key that the map already has', () => {
-  assert(
+it('suggests no key that the map already has', async () => {
+  await assert(
     property(nat(), nat(), (which, at) => {
       const { language, text } = sampleAt(which)
       const offset = at % (text.length + 1)
@@ -101,9 +101,9 @@ it('suggests no key that the map already has', () => {
   )
 })
 
-it('suggests only keys that keep a text readable and valid', () => {
+it('suggests only keys that keep a text readable and valid', async () => {
   let taken = 0
-  assert(
+  await assert(
     property(nat(), nat(), nat(6), nat(), nat(), (which, line, level, choice, next) => {
       const { language, text } = sampleAt(which)
       const indent = level * 2

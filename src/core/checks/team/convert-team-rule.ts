@@ -219,8 +219,8 @@ function createViolationFinder(
     const stepCount = schemaSize * countNodes(value)
     if (stepCount > budget.remainingSteps) return null
     budget.remainingSteps -= stepCount
-    validator ??= new SchemaValidator(rootSchema, { stopsAtFirstError: false })
-    // The validator accepts any JSON value, although its parameter is declared as an object.
+    validator ??= new SchemaValidator(rootSchema)
+    // Any JSON value works, although the parameter is declared as an object.
     const relativePaths = listViolationPaths(validator, rootSchema, value as JsonObject)
     if (!relativePaths) return null
     return relativePaths.map((relativePath) => [...path, ...relativePath])
@@ -238,8 +238,8 @@ function listViolationPaths(
     const pathsByText = new Map(violations.map(({ path = [] }) => [formatPath(path), path]))
     return [...pathsByText.values()]
   } catch (error) {
-    // A `HelmError` means that a pattern takes too much work, and a `RangeError` that there are hundreds of
-    // thousands of violations.
+    // A `HelmError` means that a pattern takes too much work, and a `RangeError` that the schema refers to
+    // itself without end.
     if (error instanceof HelmError || error instanceof RangeError) return null
     throw error
   }

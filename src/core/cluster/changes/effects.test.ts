@@ -1,4 +1,4 @@
-import { assert, asyncProperty, constantFrom, subarray } from 'fast-check'
+import { assert, property, constantFrom, subarray } from 'fast-check'
 import { expect, it, test } from 'vitest'
 import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { loadChartOfMinor } from '../../chart/load-version.ts'
@@ -88,7 +88,7 @@ const places = [
 
 test('no difference has no effect', async () => {
   await assert(
-    asyncProperty(
+    property(
       constantFrom(...chartMinorsNewestFirst),
       subarray(places, { maxLength: 4 }),
       async (chart, some) => {

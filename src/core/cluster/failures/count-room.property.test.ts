@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runsOf, seed } from '../../../testing/test-depth.setup.ts'
 import { fitPods } from './choose-nodes.ts'
@@ -19,7 +19,7 @@ const shapes = fc.array(
   { minLength: 2, maxLength: 3 },
 )
 
-test('places as many pods as the best of all placements', () => {
+test('places as many pods as the best of all placements', async () => {
   const property = fc.property(hosts, shapes, (host, workloadShapes) => {
     const nodes = host.map((node, index) => ({ ...node, name: `n${index}` }))
     const pods = workloadShapes.flatMap((shape) => Array.from({ length: shape.replicaCount }, () => shape))
@@ -47,5 +47,5 @@ test('places as many pods as the best of all placements', () => {
     const fit = fitPods(nodes, workloads as unknown as SimulatedWorkload[])
     expect(fit.pods.filter(({ node }) => node)).toHaveLength(countBest([]))
   })
-  fc.assert(property, { seed, numRuns: runsOf(2000) })
+  await fc.assert(property, { seed, numRuns: runsOf(2000) })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { applyPatch } from '../../apply.ts'
 import { defaultConfig, defaultKubeVersion, type StatedClusterFacts, type Config } from '../../config.ts'
@@ -403,8 +403,8 @@ const worstNode = (installation: InstallationModel): number =>
     ),
   )
 
-test('more nodes never make a failure worse', () =>
-  fc.assert(
+test('more nodes never make a failure worse', async () =>
+  await fc.assert(
     fc.property(setUp, fc.integer({ min: 1, max: 5 }), ({ overrides, nodes }, more) => {
       const [few, many] = [plan(overrides, { nodes }), plan(overrides, { nodes: nodes + more })]
       expect(worstNode(many)).toBeLessThanOrEqual(worstNode(few))
@@ -416,8 +416,8 @@ test('more nodes never make a failure worse', () =>
     { numRuns: runsOf(30) },
   ))
 
-test('the table has the same answers as a single failure', () =>
-  fc.assert(
+test('the table has the same answers as a single failure', async () =>
+  await fc.assert(
     fc.property(setUp, ({ overrides, nodes, zones }) => {
       const installation = plan(overrides, { nodes, zones })
       for (const { equivalentFailures, effects } of buildFailureTable(installation))
@@ -429,8 +429,8 @@ test('the table has the same answers as a single failure', () =>
     { numRuns: runsOf(30) },
   ))
 
-test('the suggested rule makes survival certain, and all pods can still be scheduled', () =>
-  fc.assert(
+test('the suggested rule makes survival certain, and all pods can still be scheduled', async () =>
+  await fc.assert(
     fc.property(setUp, ({ overrides, nodes, zones }) => {
       const config = configOf(overrides, { nodes, zones })
       const installation = planned(config)

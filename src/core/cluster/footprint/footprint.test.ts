@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Manifest } from '../../chart/render/chart.ts'
 import { defaultConfig } from '../../config.ts'
@@ -193,7 +193,7 @@ test('without manifests, everything is 0', () =>
     workloads: [],
   }))
 
-test('invalid objects give finite numbers', () => {
+test('invalid objects give finite numbers', async () => {
   const shape = fc.letrec<{ json: Json }>((tie) => ({
     json: fc.oneof(
       { maxDepth: 4 },
@@ -205,7 +205,7 @@ test('invalid objects give finite numbers', () => {
       ),
     ),
   }))
-  fc.assert(
+  await fc.assert(
     fc.property(shape.json, (spec) => {
       const object = { kind: 'StatefulSet', metadata: { name: 'x' }, spec }
       const { pods: count, cpu, storage, requiredNodeCount } = computeFootprint([{ source: 'x', object }])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { defaultConfig } from '../../config.ts'
 import { parseYamlSyntaxTree } from '../../text/values/syntax/read-nodes.ts'
@@ -9,8 +9,8 @@ import { runsOf } from '../../../testing/test-depth.setup.ts'
 const runs = { numRuns: runsOf(3000) }
 const slow = { timeout: 60_000 }
 
-test('no secret survives in values, and redacting again changes nothing', slow, () => {
-  fc.assert(
+test('no secret survives in values, and redacting again changes nothing', slow, async () => {
+  await fc.assert(
     fc.property(anyMarkedValues, (values) => {
       const once = redact(values).values
       expect(JSON.stringify(once)).not.toContain(secretMark)
@@ -20,8 +20,8 @@ test('no secret survives in values, and redacting again changes nothing', slow, 
   )
 })
 
-test('no secret survives in a text, and redacting again changes nothing', slow, () => {
-  fc.assert(
+test('no secret survives in a text, and redacting again changes nothing', slow, async () => {
+  await fc.assert(
     fc.property(anyMarkedText, (text) => {
       const once = redactText(text)
       expect(once).not.toContain(secretMark)
@@ -31,8 +31,8 @@ test('no secret survives in a text, and redacting again changes nothing', slow, 
   )
 })
 
-test('YAML stays valid', slow, () => {
-  fc.assert(
+test('YAML stays valid', slow, async () => {
+  await fc.assert(
     fc.property(anyMarkedYaml, (text) => {
       expect(parseYamlSyntaxTree(redactText(text)).roots).toHaveLength(parseYamlSyntaxTree(text).roots.length)
     }),
@@ -40,8 +40,8 @@ test('YAML stays valid', slow, () => {
   )
 })
 
-test('no secret survives in a config', slow, () => {
-  fc.assert(
+test('no secret survives in a config', slow, async () => {
+  await fc.assert(
     fc.property(anyMarkedValues, anyMarkedYaml, anyMarkedText, (overrides, yaml, other) => {
       const text = `${yaml.replaceAll(/^(?=.)/gm, '# ')}${JSON.stringify(overrides)}\n`
       const { config } = redactConfig({

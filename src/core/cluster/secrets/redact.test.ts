@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
 import { type Config, defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
@@ -130,8 +130,8 @@ describe('only the secret part of a text is removed', () => {
   ])('%s', (_, text, shown) => expect(redact({ text }).values).toEqual({ text: shown }))
 })
 
-test('redacting twice changes nothing', { timeout: 60_000 }, () => {
-  fc.assert(
+test('redacting twice changes nothing', { timeout: 60_000 }, async () => {
+  await fc.assert(
     fc.property(anySecretTree, (values) => {
       const once = redact(values)
       expect(redact(once.values)).toEqual({ values: once.values, redactedSecrets: [] })

@@ -25,8 +25,8 @@ test.each<[string, Partial<ReturnType<typeof parseDataSource>>]>([
   expect(parseDataSource(text)).toMatchObject(expected)
 })
 
-test('corrected data sources are valid', () => {
-  fc.assert(
+test('corrected data sources are valid', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom('mysql', 'postgres'),
       fc.string({ unit: 'binary', maxLength: 30 }),

@@ -37,15 +37,13 @@ export function listHostManifestTexts(values: JsonObject): readonly string[] {
 
 /** Lists the objects of one kind in the host manifests, including the `items` of a List. */
 export function listHostManifestObjects(values: JsonObject, kind: string): readonly JsonObject[] {
-  return (
-    listHostManifestTexts(values)
-      .filter((text) => text.includes(kind))
-      .map(readEmbeddedManifest)
-      // A template that is not valid YAML before rendering still counts, as an object with only its kind.
-      .map((manifest): JsonObject => manifest.object ?? { kind: manifest.kind })
-      .flatMap((object) => [object, ...read.objectList(object, ['items'])])
-      .filter((object) => object['kind'] === kind)
-  )
+  return listHostManifestTexts(values)
+    .filter((text) => text.includes(kind))
+    .map(readEmbeddedManifest)
+    // A template that is not valid YAML before rendering still counts, as an object with only its kind.
+    .map((manifest): JsonObject => manifest.object ?? { kind: manifest.kind })
+    .flatMap((object) => [object, ...read.objectList(object, ['items'])])
+    .filter((object) => object['kind'] === kind)
 }
 
 /** Lists the names of the disruption budgets in the host manifests, even if the values do not render. */

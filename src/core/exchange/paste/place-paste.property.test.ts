@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
@@ -43,7 +43,7 @@ function mergeCleanly(file: string, snippet: string) {
   return document && joinValues(parseValuesDocument(file)?.values, document.values, document.root)
 }
 
-test('a damaged example at any line gives the clean merge, or the reason why not', () => {
+test('a damaged example at any line gives the clean merge, or the reason why not', async () => {
   const example = fc.constantFrom(...examples)
   // Text that is pasted into a block string stays there.
   const fileExample = example.filter((text) => !/[|>][-+\d]*$/m.test(text))
@@ -65,11 +65,11 @@ test('a damaged example at any line gives the clean merge, or the reason why not
       for (const [comment] of snippet.matchAll(/# .*\S/g)) expect(result.text).toContain(comment)
     },
   )
-  fc.assert(property, { seed, numRuns, unbiased: true })
+  await fc.assert(property, { seed, numRuns, plugins: [fc.unbiased()] })
   expect(explainedCount).toBeLessThan(numRuns / 10)
 })
 
-test('any copied lines can be pasted below themselves', () => {
+test('any copied lines can be pasted below themselves', async () => {
   const property = fc.property(
     fc.constantFrom(...examples),
     fc.nat(),
@@ -82,7 +82,7 @@ test('any copied lines can be pasted below themselves', () => {
       expect(placePaste({ text, start, end: start, snippet, isOwnCopy: true }, catalog)).toBeNull()
     },
   )
-  fc.assert(property, { seed, numRuns: runsOf(500) })
+  await fc.assert(property, { seed, numRuns: runsOf(500) })
 })
 
 test.each([
@@ -101,12 +101,12 @@ test.each([
     entries: ['pods', 'secrets', 'services'].map((key) => `  ${key}:\n   enabled: true\n`),
     isOwnCopy: true,
   },
-])('an entry of $head is pasted unchanged between any others', ({ head, entries, isOwnCopy }) => {
+])('an entry of $head is pasted unchanged between any others', async ({ head, entries, isOwnCopy }) => {
   const entry = fc.constantFrom(...entries)
   const property = fc.property(fc.array(entry), entry, fc.array(entry), (above, snippet, below) => {
     const start = (head + above.join('')).length
     const text = [head, ...above, ...below].join('')
     expect(placePaste({ text, start, end: start, snippet, isOwnCopy }, catalog)).toBeNull()
   })
-  fc.assert(property, { seed, numRuns: runsOf(500) })
+  await fc.assert(property, { seed, numRuns: runsOf(500) })
 })

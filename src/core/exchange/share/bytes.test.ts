@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { deflateSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { crc24, fromBase64url, inflate, toBase64url } from './bytes.ts'
 
-test('base64url preserves any bytes', () => {
-  fc.assert(
+test('base64url preserves any bytes', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       expect(fromBase64url(toBase64url(bytes))).toEqual(bytes)
     }),

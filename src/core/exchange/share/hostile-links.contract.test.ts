@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { defaultConfig } from '../../config.ts'
@@ -146,8 +146,8 @@ describe('any input returns a result and never throws', { timeout: 60_000 }, () 
         .tuple(fc.nat(4), fc.json())
         .map(([index, text]) => second(['{}', '36', '0', '0', '0', '0'].with(index + 1, text).join(','))),
     ],
-  ])('%s', (_, fragments) => {
-    fc.assert(
+  ])('%s', async (_, fragments) => {
+    await fc.assert(
       fc.property(fragments, (fragment) => {
         expect(isAnswered(fragment)).toBe(true)
       }),
@@ -162,8 +162,8 @@ const anyLink = anySecretTree.map(
 )
 
 describe('a damaged link', { timeout: 60_000 }, () => {
-  test('with one changed character is rejected', () => {
-    fc.assert(
+  test('with one changed character is rejected', async () => {
+    await fc.assert(
       fc.property(anyLink, fc.nat(), digit, (fragment, where, other) => {
         const at = 2 + (where % (fragment.length - 2))
         const changed = fragment.slice(0, at) + other + fragment.slice(at + 1)
@@ -175,8 +175,8 @@ describe('a damaged link', { timeout: 60_000 }, () => {
     )
   })
 
-  test('truncated anywhere is rejected', () => {
-    fc.assert(
+  test('truncated anywhere is rejected', async () => {
+    await fc.assert(
       fc.property(anyLink, fc.nat(), (fragment, where) => {
         const cut = fragment.slice(0, 2 + (where % (fragment.length - 2)))
         expect(open(cut).ok).toBe(false)
@@ -185,9 +185,9 @@ describe('a damaged link', { timeout: 60_000 }, () => {
     )
   })
 
-  test('recompressed after a flipped bit returns a result', () => {
+  test('recompressed after a flipped bit returns a result', async () => {
     const packed = deflateSync(strToU8('{"sync":{"toHost":{"pods":{"enabled":true}}}},36'), { dictionary })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(packed.length * 8 - 1), fc.nat(packed.length * 8 - 1), (count, two) => {
         const flipped = packed.slice()
         for (const bit of [count, two]) flipped[bit >> 3] = (flipped[bit >> 3] ?? 0) ^ (1 << (bit & 7))

@@ -1,14 +1,14 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createKnownTextShortener } from './passages.ts'
 
 const line = 'a line that the wizard writes\n'
 const { shorten, expand } = createKnownTextShortener(JSON.stringify(`\n${line}x,{${line}`))
 
-test('any JSON returns as it was', () => {
+test('any JSON returns as it was', async () => {
   const piece = fc.oneof(fc.constantFrom(line, 'x,{', '\u00011.1\u0001', '\\n', '\n'), fc.string())
   const json = fc.array(piece).map((pieces) => JSON.stringify(pieces.join('')))
-  fc.assert(
+  await fc.assert(
     fc.property(json, (text) => {
       expect(expand(shorten(text), 9999)).toBe(text)
     }),

@@ -6,8 +6,8 @@ import { bytesToGoString, encodeBase64, decodeBase64, goStringToBytes, sha256 } 
 const anyText = fc.string({ unit: 'grapheme', maxLength: 300 })
 
 describe('bytes', () => {
-  test('base64 and sha256 agree with Node', () => {
-    fc.assert(
+  test('base64 and sha256 agree with Node', async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         expect(encodeBase64(text)).toBe(Buffer.from(text).toString('base64'))
         expect(sha256(text)).toBe(createHash('sha256').update(text).digest('hex'))
@@ -22,8 +22,8 @@ describe('bytes', () => {
     }
   })
 
-  test('decodeBase64 reverses base64', () => {
-    fc.assert(
+  test('decodeBase64 reverses base64', async () => {
+    await fc.assert(
       fc.property(
         anyText.filter((text) => !text.includes('\ufffd')),
         (text) => {

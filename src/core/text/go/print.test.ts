@@ -132,8 +132,8 @@ describe('formatGoFloat', () => {
     expect(formatGoFloat(value)).toBe(expected)
   })
 
-  test('preserves all digits', () => {
-    fc.assert(
+  test('preserves all digits', async () => {
+    await fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
         expect(Number(formatGoFloat(value))).toBe(value)
       }),

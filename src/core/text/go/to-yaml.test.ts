@@ -47,7 +47,7 @@ describe('toYaml', () => {
     expect(toYaml(json)).toBe(yaml)
   })
 
-  test('is read back as the same value', () => {
+  test('is read back as the same value', async () => {
     const text = fc.string({
       unit: fc.constantFrom(...Array.from(' \n\'"#:-{}[],&*!|>%@`~?=<.0123eyno_xé🚀\t\\')),
     })
@@ -67,7 +67,7 @@ describe('toYaml', () => {
         fc.dictionary(key, tie('tree'), { maxKeys: 5, noNullPrototype: true }),
       ),
     }))
-    fc.assert(
+    await fc.assert(
       fc.property(tree, (value) => {
         expect(fromYaml(`${toYaml({ value })}\n`)).toEqual(JSON.parse(JSON.stringify({ value })))
       }),

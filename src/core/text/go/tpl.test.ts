@@ -229,7 +229,7 @@ describe('tpl', () => {
     expect(() => render(text)).toThrow(HelmError)
   })
 
-  test('throws only TemplateError', () => {
+  test('throws only TemplateError', async () => {
     const pieces = [
       '{{',
       '}}',
@@ -254,7 +254,7 @@ describe('tpl', () => {
       ',',
       ...supportedFunctions,
     ]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 20 }), fc.boolean(), (parts, closed) => {
         const text = closed ? `{{ ${parts.join(' ')} }}` : parts.join('')
         expect(outcome(text)).toMatch(/^(?:rendered|refused)$/)

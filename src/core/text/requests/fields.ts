@@ -75,8 +75,8 @@ export const withDefaultNull = <Type extends z.ZodMiniType>(schema: Type) =>
   )
 
 /** Accepts Helm values as an object, or as the text of a values file. */
-export const valuesInputSchema = z.union(
-  [z.string(), z.custom<JsonObject>((input) => isObject(input as Json))],
+export const valuesInputSchema = z.custom<string | JsonObject>(
+  (input) => typeof input === 'string' || isObject(input as Json),
   'a string or an object',
 )
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { callFaults } from './call-faults.fixture.ts'
 import {
@@ -41,10 +41,9 @@ test('a long command continues on the next line, with its first argument on the 
   expect(formatInlineCommand('a', ...parts)).not.toContain('\n')
 })
 
-test('a shell restores exactly the quoted string', () => {
-  const texts = fc
-    .sample(fc.string({ unit: 'grapheme', minLength: 0 }), { numRuns: 60, seed: 7 })
-    .map((text) => text.replaceAll('\0', ''))
+test('a shell restores exactly the quoted string', async () => {
+  const samples = await fc.sample(fc.string({ unit: 'grapheme', minLength: 0 }), { numRuns: 60, seed: 7 })
+  const texts = samples.map((text) => text.replaceAll('\0', ''))
   const words = [...texts, "it's", '$(reboot)', '`id`', 'a b', '', '*', '!x', 'a\nb', '--flag']
   const output = execFileSync('sh', ['-c', `printf '%s\\0' ${words.map(shellQuote).join(' ')}`], {
     encoding: 'utf8',

@@ -32,8 +32,8 @@ describe('computeEffectiveValues', () => {
     expect('polluted' in {}).toBe(false)
   })
 
-  it('does not change its inputs', () => {
-    assert(
+  it('does not change its inputs', async () => {
+    await assert(
       property(anyTree, anyTree, (defaults, overrides) => {
         const before = JSON.stringify([defaults, overrides])
         computeEffectiveValues(defaults, overrides)
@@ -74,8 +74,8 @@ describe('minimiseOverrides', () => {
     ])
   })
 
-  it('preserves the effective values', () => {
-    assert(
+  it('preserves the effective values', async () => {
+    await assert(
       property(anyTree, anyTree, (defaults, overrides) => {
         expect(computeEffectiveValues(defaults, minimiseOverrides(defaults, overrides))).toEqual(
           computeEffectiveValues(defaults, overrides),
@@ -85,8 +85,8 @@ describe('minimiseOverrides', () => {
     )
   })
 
-  it('removes everything that is not needed', () => {
-    assert(
+  it('removes everything that is not needed', async () => {
+    await assert(
       property(anyTree, anyTree, (defaults, overrides) => {
         const least = minimiseOverrides(defaults, overrides)
         expect(minimiseOverrides(defaults, least)).toEqual(least)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isObject, type Json, type Path } from '../json.ts'
 import { computeEffectiveValues } from './coalesce.ts'
@@ -52,8 +52,8 @@ test('a list that contains a secret moves as a whole, once', () => {
   })
 })
 
-test('Helm merges both files into the original, and no secret is left in the first', () =>
-  fc.assert(
+test('Helm merges both files into the original, and no secret is left in the first', async () =>
+  await fc.assert(
     fc.property(anyTree, fc.array(fc.nat()), (tree, picks) => {
       const all = texts(tree)
       const chosen = all.length === 0 ? [] : picks.map((pick) => all[pick % all.length] ?? [])

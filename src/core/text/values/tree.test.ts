@@ -56,8 +56,8 @@ describe('setAtPath', () => {
     expect('polluted' in {}).toBe(false)
   })
 
-  it('sets what get returns', () => {
-    assert(
+  it('sets what get returns', async () => {
+    await assert(
       property(
         anyTree,
         array(constantFrom('a', 'b', 'x.y', '__proto__'), { minLength: 1 }),
@@ -90,8 +90,8 @@ describe('unsetAtPath', () => {
     },
   )
 
-  it('reverts set if there are other keys', () => {
-    assert(
+  it('reverts set if there are other keys', async () => {
+    await assert(
       property(anyTree, (values) => {
         expect(unsetAtPath(setAtPath(values, ['new', 'deep'], 1), ['new', 'deep'])).toEqual(values)
       }),
@@ -113,8 +113,8 @@ describe('diffValues', () => {
     expect(diffValues(before, after)).toEqual(changes)
   })
 
-  it('is empty exactly for equal trees', () => {
-    assert(
+  it('is empty exactly for equal trees', async () => {
+    await assert(
       property(anyTree, anyTree, (a, b) => {
         expect(diffValues(a, b).length === 0).toBe(isSameJson(a, b))
         expect(diffValues(a, structuredClone(a))).toEqual([])

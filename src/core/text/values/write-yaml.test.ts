@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { fromYaml } from '../go/read-yaml.ts'
 import { dumpYaml } from './write-yaml.ts'
@@ -24,13 +24,13 @@ test.each([
   expect(fromYaml(dumpYaml({ [text]: text, list: [text] }))).toEqual({ [text]: text, list: [text] }),
 )
 
-test('any short string of unusual characters is read back', () => {
+test('any short string of unusual characters is read back', async () => {
   const text = fc.string({
     unit: fc.constantFrom(...Array.from('+-_.0179xXoObBeEyYnN~:#\'" \t,[]{}&*!|>%@`')),
     minLength: 1,
     maxLength: 6,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(text, (value) => {
       expect(fromYaml(dumpYaml({ [value]: value }))).toEqual({ [value]: value })
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Config, applyPatch, assessReadiness, defaultConfig } from '../../../core/index.ts'
 import { buildAddHostFactsPatch } from '../../actions/host-facts-patches.ts'
@@ -94,7 +94,7 @@ function judge(base: Config, output: string) {
   }
 }
 
-test('a table of nodes is never red if the full output is not, and red or amber has a finding', () => {
+test('a table of nodes is never red if the full output is not, and red or amber has a finding', async () => {
   const node = fc.record({
     role: fc.constantFrom('<none>', '<none>', 'control-plane', 'control-plane', 'infra,worker'),
     zone: fc.constantFrom('a', 'b', 'c', 'd'),
@@ -107,7 +107,7 @@ test('a table of nodes is never red if the full output is not, and red or amber 
     version: fc.constantFrom('v1.34.1', 'v1.34.1+k3s1', 'v1.34.1-gke.100'),
     isWide: fc.boolean(),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(configs.length - 1), host, (index, { nodes, version, isWide }) => {
       const config = configs[index] ?? zonalConfig
       const full = judge(config, printJson(nodes, version))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodeBase64, sha256 } from '../../../text/go/encodings.ts'
 import { toYaml } from '../../../text/go/to-yaml.ts'
@@ -193,11 +193,11 @@ describe('the config Secret', () => {
 })
 
 describe('renderConfigYaml', () => {
-  it('equals toYaml of the whole tree, however often and in whatever order sections are reused', () => {
+  it('equals toYaml of the whole tree, however often and in whatever order sections are reused', async () => {
     const sections = fc.dictionary(fc.stringMatching(/^[a-z][A-Za-z0-9]{0,6}$/), fc.jsonValue(), {
       maxKeys: 6,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(sections, sections, (item, other) => {
         const first = item as JsonObject
         const mixed = { ...(other as JsonObject), ...first }

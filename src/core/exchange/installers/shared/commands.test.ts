@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Release } from '../../../config.ts'
 import { buildVclusterCreateWithValuesFiles } from '../vcluster/operate.ts'
@@ -40,7 +40,7 @@ const release = fc.record<Release>({ name: hostileText, namespace: hostileText, 
 
 const samples: readonly Release[] = [
   ...nastyTexts.map((text) => ({ name: text, namespace: text, isUpgrade: false })),
-  ...fc.sample(release, { numRuns: 100, seed: 11 }),
+  ...(await fc.sample(release, { numRuns: 100, seed: 11 })),
 ]
 
 test('a shell passes exactly the intended arguments to helm', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** Strings that shells, HCL or YAML misread without quotes. */
 export const nastyTexts: readonly string[] = [

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { load, loadAll } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
 import { helmYamlOptions } from '../../../text/go/yaml-schema.ts'
@@ -126,8 +126,8 @@ describe('file names of objects', async () => {
     expect(names.toSorted()).toEqual(names)
   })
 
-  test('names are unique and safe for any object name', () =>
-    fc.assert(
+  test('names are unique and safe for any object name', async () =>
+    await fc.assert(
       fc.property(fc.array(fc.tuple(hostileText, hostileText), { minLength: 1 }), (pairs) => {
         const names = objectFileNames(pairs.map(([kind, name]) => object(kind, name)))
         expect(new Set(names).size).toBe(pairs.length)

@@ -17,7 +17,7 @@ import { endsOf } from '../../../../testing/test-depth.setup.ts'
 
 const read = (file: string): unknown =>
   JSON.parse(readFileSync(join(import.meta.dirname, 'schemas', file), 'utf8'))
-const validator = (file: string): Validator => new Validator(read(file) as Schema, '2020-12', false)
+const validator = (file: string): Validator => new Validator(read(file) as Schema, { shortCircuit: false })
 
 /** By kind, the strict schema with the fields that the tool documents. */
 const validators: Readonly<Record<string, Validator>> = {

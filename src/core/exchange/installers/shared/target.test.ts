@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { load, loadAll } from 'js-yaml'
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -95,7 +95,7 @@ describe.each(endsOf(readdirSync(folder)))('recorded cases of %s', async (file) 
 
 test('any tree is passed unchanged, including nulls', async () => {
   const input = await targetInput()
-  fc.assert(
+  await fc.assert(
     fc.property(anyTree, (tree) => {
       const view = { ...input.view, minimalOverrides: tree, valuesYaml: dumpValuesYaml(input.catalog, tree) }
       expect(delivered({ ...input, view })).toEqual(same(tree))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { hostileText } from '../shared/hostile-text.arbitrary.ts'
 import { quoteHcl } from './hcl-quote.ts'
@@ -42,8 +42,8 @@ test.each([
   ['a\nb', '"a\\nb"'],
 ])('%j is written as %s', (text, source) => expect(quoteHcl(text)).toBe(source))
 
-test('an HCL parser reads exactly the original string', () =>
-  fc.assert(
+test('an HCL parser reads exactly the original string', async () =>
+  await fc.assert(
     fc.property(hostileText, (text) => {
       expect(readQuoted(quoteHcl(text))).toBe(text)
     }),

@@ -64,8 +64,8 @@ function firstLost(lines: readonly string[], text: string): string | null {
 
 const runs = { numRuns: runsOf(300) }
 
-test('a patched text has the wanted values and keeps comments and unchanged lines', () =>
-  assert(
+test('a patched text has the wanted values and keeps comments and unchanged lines', async () =>
+  await assert(
     property(anyValuesText, anyValues, nat(6), (text, tree, changes) => {
       const read = readValues(text)
       expect(read).toMatchObject({ ok: true })
@@ -81,8 +81,8 @@ test('a patched text has the wanted values and keeps comments and unchanged line
     runs,
   ))
 
-test('also with anchors, aliases, merges and duplicate keys', () =>
-  assert(
+test('also with anchors, aliases, merges and duplicate keys', async () =>
+  await assert(
     property(anyOddText, anyValues, nat(8), (text, tree, changes) => {
       pre(readValues(text).ok)
       const want = applyFirstChanges(valuesOf(text), tree, changes)
@@ -91,8 +91,8 @@ test('also with anchors, aliases, merges and duplicate keys', () =>
     runs,
   ))
 
-test('a revised text has the effect of the target, and is unchanged if it already has it', () =>
-  assert(
+test('a revised text has the effect of the target, and is unchanged if it already has it', async () =>
+  await assert(
     property(anyValuesText, anyValues, anyValues, nat(6), (text, tree, defaults, changes) => {
       const values = valuesOf(text)
       const target = applyFirstChanges(values, tree, changes)
