@@ -80,6 +80,7 @@ export default defineConfig({
   ssr: { noExternal: true },
   build: {
     ssr: true,
+    // The extension runs these files too, in the Node that is part of VS Code. See `scripts/build/vsix.ts`.
     target: 'node20',
     outDir: folder,
     minify: true,

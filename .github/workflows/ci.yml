@@ -19,28 +19,20 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        # The one in .nvmrc, and the oldest one that package.json promises.
-        node: ['', '20.19.0']
-    env:
-      OPTIONS: ${{ matrix.node != '' && '--no-browsers' || '' }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: ${{ matrix.node }}
-          node-version-file: ${{ matrix.node == '' && '.nvmrc' || '' }}
+          node-version-file: .nvmrc
       - run: npm ci
-      - run: npm test -- ${OPTIONS:+"$OPTIONS"}
+      - run: npm test
       - run: bash scripts/test/tools/install-other-browsers.sh
       - run: PROMTOOL=$(bash scripts/test/tools/get-promtool.sh) npm run test:alerts
       - run: |
           helm=$(bash scripts/workflows/get-helm.sh)
-          HELM=$helm npm run test:ci -- ${OPTIONS:+"$OPTIONS"}
+          HELM=$helm npm run test:ci
   # main is audited by weekly.yml.
   audit:
     if: github.event_name == 'pull_request'

@@ -72,6 +72,7 @@ async function bundle(root: string): Promise<string> {
     ssr: { noExternal: true },
     build: {
       ssr: join(root, 'src/vscode/extension.ts'),
+      // The Node in the oldest VS Code of `engines`. The user's own Node does not run the extension.
       target: 'node20',
       write: false,
       minify: true,

@@ -1,5 +1,4 @@
-// Serves its own folder, only to this computer: `node serve.mjs [PORT]`. Requires Node 18 or later and no
-// packages.
+// Serves its own folder, only to this computer: `node serve.mjs [PORT]`. Needs no packages.
 import { createReadStream, statSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { extname, join, normalize } from 'node:path'

@@ -17,7 +17,7 @@ const wildcards: Readonly<Record<string, string>> = {
   '}': ')',
 }
 
-/** Knows `*`, `**` and `{a,b}`. Node 20 has no stable function for globs. */
+/** Knows `*`, `**` and `{a,b}`. Unlike in `path.matchesGlob`, they also match hidden files. */
 export const compileGlob = (glob: string): RegExp =>
   new RegExp(`^${glob.replaceAll(/\*\*\/?|[^\w/-]/g, (part) => wildcards[part] ?? `\\${part}`)}$`)
 

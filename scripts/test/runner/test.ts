@@ -23,7 +23,6 @@ const { values: options } = parseArgs({
     ci: flag,
     exhaustive: flag,
     nightly: flag,
-    'no-browsers': flag,
     'no-size': flag,
   },
 })
@@ -150,16 +149,10 @@ function ofChange(changed: readonly string[]): readonly Step[] {
   ]
 }
 
-const skippedPartsByOption = {
-  // Browsers run the built site, so a second version of Node need not repeat their tests.
-  'no-browsers': 'the browser tests',
-  // A few bytes over a budget are no reason to keep a working site from being published.
-  'no-size': 'the size budgets',
-}
-
-function skipIfSet(option: keyof typeof skippedPartsByOption, steps: readonly Step[]): readonly Step[] {
-  if (!options[option]) return steps
-  notes.push(`Not run: ${skippedPartsByOption[option]} (--${option}).`)
+/** A few bytes over a budget are no reason to keep a working site from being published. */
+function sizeBudget(): readonly Step[] {
+  if (!options['no-size']) return [size]
+  notes.push('Not run: the size budgets (--no-size).')
   return []
 }
 
@@ -168,17 +161,12 @@ function stepsToRun(): readonly Step[] {
   if (options.rest) return [vitest(listTests(sources, 'rest')), ...allStyle]
   if (options.ci) {
     const tests = vitest(listTests(sources, 'rest', 'slow'))
-    const inBrowsers = skipIfSet('no-browsers', inAllBrowsers('--grep-invert=@journey'))
-    return [tests, ...allStyle, ...site, ...ofRelease, ...inBrowsers]
+    return [tests, ...allStyle, ...site, ...ofRelease, ...inAllBrowsers('--grep-invert=@journey')]
   }
-  const checks = [...site, ...skipIfSet('no-size', [size]), ...types]
+  const checks = [...site, ...sizeBudget(), ...types]
   if (isExhaustive)
     return [vitest([]), ...checks, ...allStyle, ...ofRelease, ...onlyExhaustive, ...inAllBrowsers()]
-  return [
-    vitest(listTests(sources, 'main')),
-    ...checks,
-    ...skipIfSet('no-browsers', [playwright('--grep=@journey')]),
-  ]
+  return [vitest(listTests(sources, 'main')), ...checks, playwright('--grep=@journey')]
 }
 
 rmSync('.tmp', { recursive: true, force: true })

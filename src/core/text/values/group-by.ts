@@ -1,4 +1,4 @@
-/** Groups items by a key, and keeps their order. We cannot use `Map.groupBy`, which needs Node.js 21. */
+/** Groups items by a key, and keeps their order. `Map.groupBy` needs Safari 17.4, and we support 17. */
 export function groupItems<T>(
   items: readonly T[],
   getKey: (item: T) => string,
