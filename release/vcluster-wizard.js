@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 // The executable of the built program, whose code is bundled into CommonJS files in `chunks/`. Compiling them
-// takes almost half of a short run, and Node 20 does not cache the result, so this file loads them with a
-// cache of its own. It is built separately, and therefore cannot import anything from the project.
+// takes almost half of a short run, so this file loads them with a cache of its own: with Node's
+// `enableCompileCache`, `lint` takes a fifth longer. The file is built separately, and therefore cannot
+// import anything from the project.
 // `import` would be slower: it reads every export of a built-in module, and some of those load further
 // modules.
 const fs = process.getBuiltinModule("node:fs");
