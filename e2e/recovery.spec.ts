@@ -136,10 +136,10 @@ test('without the values file, the URL of a bucket leads to the restore of one o
   await expect(confirmation).toBeChecked()
   await expect(steps).toHaveText([/Copy/, /Choose/, /Prepare/, /Install/, /Restore/])
   await expect(main).toContainText(
-    /rclone copy :s3:acme\/backups\/payments\/[\s\\]+\.\/payments-backups.*--s3-endpoint=https:\/\/s3\.corp\.example/s,
+    /rclone copy :s3:acme\/backups\/payments\/[\s\\]+"\$HOME\/vcluster-backups\/"payments-backups.*--s3-endpoint=https:\/\/s3\.corp\.example/s,
   )
   await steps.last().click()
-  await expect(main.getByText(/payments-backups\/s3-acme-backups-\w+\/shop-DATE-TIME\.db/)).toBeVisible()
+  await expect(main.getByText(/the newest s3-acme-backups-\w+\/shop-DATE-TIME\.db/)).toBeVisible()
   await expect(main.getByText('Stop etcd, replace its data with the snapshot')).toBeVisible()
   await expect(main).toContainText('etcdutl snapshot restore "$BACKUP"')
   await expect(main).not.toContainText('the name that the backup printed')

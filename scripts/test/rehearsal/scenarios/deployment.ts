@@ -15,7 +15,7 @@ const firstWrite =
   '^(kubectl (cp |delete pvc/|--namespace=\\S+ create secret generic )|pg_restore --single|mysql )'
 
 /** Deploys, and waits until the new pods run or are gated. */
-export async function deploy({ release, settings }: Stage): Promise<void> {
+async function deploy({ release, settings }: Stage): Promise<void> {
   await release.deployAgain()
   await waitFor('the pods of the deployment', async () => {
     const pods = await settings.client.list<Pod>(`/api/v1/namespaces/${release.namespace}/pods`)
