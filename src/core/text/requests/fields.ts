@@ -1,5 +1,5 @@
 import * as z from 'zod/mini'
-import { isObject, type Json, type JsonObject, type Path } from '../json.ts'
+import { isObject, type JsonObject, type Path } from '../json.ts'
 import { formatPath } from '../values/tree.ts'
 import { readValues } from '../values/yaml.ts'
 
@@ -76,7 +76,7 @@ export const withDefaultNull = <Type extends z.ZodMiniType>(schema: Type) =>
 
 /** Accepts Helm values as an object, or as the text of a values file. */
 export const valuesInputSchema = z.custom<string | JsonObject>(
-  (input) => typeof input === 'string' || isObject(input as Json),
+  (input) => typeof input === 'string' || isObject(input),
   'a string or an object',
 )
 
