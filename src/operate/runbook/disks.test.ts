@@ -46,9 +46,11 @@ function runCheck(metrics: string, answer = 'cat metrics'): readonly string[] {
   writeFileSync(join(cwd, 'metrics'), metrics)
   writeFileSync(join(cwd, 'answer'), answer)
   const input = `${standIns}\n${script?.text}`
-  const { stdout, error } = spawnSync('bash', { cwd, input, encoding: 'utf8', timeout: 15_000 })
+  const env = { ...process.env, HOME: cwd }
+  const { stdout, error } = spawnSync('bash', { cwd, env, input, encoding: 'utf8', timeout: 15_000 })
   expect(error).toBeUndefined()
-  expect(readdirSync(cwd)).toEqual(['answer', 'metrics'])
+  expect(readdirSync(cwd)).toEqual(['answer', 'metrics', 'vcluster-backups'])
+  expect(readdirSync(join(cwd, 'vcluster-backups'))).toEqual(['.gitignore'])
   return stdout.trim().split('\n')
 }
 
