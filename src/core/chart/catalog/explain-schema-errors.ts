@@ -28,11 +28,6 @@ interface ErrorContext {
   readonly error: SchemaError
   /** The path of the invalid value. */
   readonly path: Path
-  /**
-   * The error before `error` in the library's list. For an unknown key, `previousError` points to the schema
-   * of the map that contains the key.
-   */
-  readonly previousError: SchemaError | undefined
   /** The minor version of the vCluster chart. Undefined for other schemas, such as that of a user's chart. */
   readonly chartMinor: string | undefined
 }
@@ -69,7 +64,7 @@ export function explainSchemaErrors(
   const rejections: SchemaRejection[] = []
   // A failed `oneOf` or `anyOf` is followed by an error for each alternative. Those errors are skipped.
   let alternativesLocationPrefix: string | null = null
-  for (const [index, error] of errors.entries()) {
+  for (const error of errors) {
     if (rejections.length >= maxRejections) break
     const isAboutAlternative =
       alternativesLocationPrefix !== null && error.keywordLocation.startsWith(alternativesLocationPrefix)
@@ -77,14 +72,7 @@ export function explainSchemaErrors(
     if (error.keyword === 'oneOf' || error.keyword === 'anyOf')
       alternativesLocationPrefix = `${error.keywordLocation}/`
     const path = parseJsonPointer(error.instanceLocation)
-    const message = describeError({
-      schema,
-      values,
-      error,
-      path,
-      previousError: errors[index - 1],
-      chartMinor,
-    })
+    const message = describeError({ schema, values, error, path, chartMinor })
     if (message !== null) rejections.push({ kind: 'schema', message, path })
   }
   return rejections
@@ -135,8 +123,8 @@ function describeUnknownKey(context: ErrorContext): string {
   return `${message} ${suggestion}`
 }
 
-function listAllowedSiblingKeys({ schema, previousError }: ErrorContext): string[] {
-  const mapLocation = previousError?.keywordLocation.replace(additionalPropertiesSuffixPattern, '') ?? ''
+function listAllowedSiblingKeys({ schema, error }: ErrorContext): string[] {
+  const mapLocation = error.keywordLocation.replace(additionalPropertiesSuffixPattern, '')
   const mapSchema = findInSchema(schema, mapLocation)
   return Object.keys(read.object(mapSchema, ['properties']))
 }

@@ -1,5 +1,6 @@
 import { type OutputUnit, type Schema, type SchemaDraft, Validator } from '@cfworker/json-schema'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import { matchesGoPattern, resetPatternWorkBudget } from './schema-patterns.ts'
 
 // Validates values against a JSON schema as Helm does. A library does the validation, with our own engine for
@@ -40,6 +41,10 @@ export class SchemaValidator {
     return runValidation(() => this.library.validate(values).errors) ?? []
   }
 }
+
+export const getValidator = /* @__PURE__ */ memoizePerObject(
+  (schema: JsonObject) => new SchemaValidator(schema),
+)
 
 /** Returns null if the values need a remote schema. Helm would fetch it; here it is ignored. */
 function runValidation<Result>(validate: () => Result): Result | null {

@@ -2,13 +2,12 @@ import { t } from '../../../i18n/index.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
 import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { formatPath } from '../../text/values/tree.ts'
-import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import type { Catalog } from './catalog.ts'
 import { explainSchemaErrors } from './explain-schema-errors.ts'
 import { findChartSetting } from './fields.ts'
 import { getBuiltInChartMinor } from './other-versions.ts'
 import { findPatchVersionAddingKey, getSchemaOfExactVersion } from './patch-schema.ts'
-import { SchemaValidator } from './schema-validator.ts'
+import { getValidator } from './schema-validator.ts'
 
 // Validates values against the JSON schema of a built-in chart, as Helm does before it renders.
 
@@ -30,10 +29,6 @@ export interface HelmRejection {
  */
 // eslint-disable-next-line no-control-regex
 const forbiddenCharacterPattern = /[\u007f-\u0084\u0086-\u009f\ufffe\uffff\p{Surrogate}]/u
-
-export const getValidator = /* @__PURE__ */ memoizePerObject(
-  (schema: JsonObject) => new SchemaValidator(schema),
-)
 
 /**
  * Lists up to 100 reasons why Helm's schema check rejects the effective values. Each has a path: for an

@@ -1,5 +1,6 @@
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
-import { getValidator, type HelmRejection, findControlCharacterRejection } from '../catalog/validate.ts'
+import { getValidator } from '../catalog/schema-validator.ts'
+import { type HelmRejection, findControlCharacterRejection } from '../catalog/validate.ts'
 import type { ParsedChart } from './chart.ts'
 import { explainSchemaErrors } from '../catalog/explain-schema-errors.ts'
 

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
-import { SchemaValidator } from '../../chart/catalog/schema-validator.ts'
+import { getValidator } from '../../chart/catalog/schema-validator.ts'
 import type { Edit } from '../../config.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
@@ -214,27 +214,21 @@ function createViolationFinder(
   // needs an object, so such a schema is wrapped.
   const rootSchema = isObject(schema) ? schema : { allOf: [schema ?? true] }
   const schemaSize = countNodes(rootSchema)
-  let validator: SchemaValidator | null = null
   return ({ path, value }) => {
     const stepCount = schemaSize * countNodes(value)
     if (stepCount > budget.remainingSteps) return null
     budget.remainingSteps -= stepCount
-    validator ??= new SchemaValidator(rootSchema)
     // Any JSON value works, although the parameter is declared as an object.
-    const relativePaths = listViolationPaths(validator, rootSchema, value as JsonObject)
+    const relativePaths = listViolationPaths(rootSchema, value as JsonObject)
     if (!relativePaths) return null
     return relativePaths.map((relativePath) => [...path, ...relativePath])
   }
 }
 
 /** Lists each path once. Returns null if the validator gives up. */
-function listViolationPaths(
-  validator: SchemaValidator,
-  schema: JsonObject,
-  value: JsonObject,
-): readonly Path[] | null {
+function listViolationPaths(schema: JsonObject, value: JsonObject): readonly Path[] | null {
   try {
-    const violations = explainSchemaErrors(schema, value, validator.validate(value))
+    const violations = explainSchemaErrors(schema, value, getValidator(schema).validate(value))
     const pathsByText = new Map(violations.map(({ path = [] }) => [formatPath(path), path]))
     return [...pathsByText.values()]
   } catch (error) {
