@@ -3,6 +3,7 @@ import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
 import type { Config } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { type EtcdRebuild, planEtcdRebuild } from '../../operate/plan/plan.ts'
+import { listEditInstructions } from '../../repositories/edit/describe-edits.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Prose } from '../../ui/Prose.tsx'
@@ -23,10 +24,11 @@ const valuesFileName = 'values-rebuild.yaml'
 /** The steps that rebuild deployed etcd, or what is in their way. Nothing is shown for any other change. */
 export function EtcdRebuildFold(props: EtcdRebuildFoldProps): React.JSX.Element | null {
   const [isOpen, setIsOpen] = useState(false)
-  if (props.analysis.listEtcdRebuildObstacles() === null) return null
+  const obstacles = props.analysis.listEtcdRebuildObstacles()
+  if (obstacles === null) return null
   return (
     <details className={styles['folded']} onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
-      <summary>{t`Rebuild etcd`}</summary>
+      <summary>{obstacles.length === 0 ? t`Rebuild etcd` : t`Why etcd cannot be rebuilt`}</summary>
       {isOpen && <RebuildSteps {...props} />}
     </details>
   )
@@ -70,11 +72,19 @@ function RebuildSteps({ analysis, config, fileChange }: EtcdRebuildFoldProps): R
 
 function planRebuild({ analysis, config, fileChange }: EtcdRebuildFoldProps): EtcdRebuild | null {
   const input = buildPagePlanInput(analysis, config)
-  // Only the opened files show whether Helm gets several of them.
-  const installer = fileChange?.clusterPlans[0]?.planInput.installer ?? input.installer
+  // The opened files show the owners of an Application. Helm gets all values in one new file instead.
+  const installerInFiles =
+    input.installer.tool === 'helm' ? null : fileChange?.clusterPlans[0]?.planInput.installer
+  const installer = installerInFiles ?? input.installer
   const text = t`The rebuild deploys this file, which has all values, including any passwords. Save it in the directory in which you run the commands.`
+  const editInstructions = listEditInstructions({ from: input.runningRelease, to: input.newRelease }, input)
   return planEtcdRebuild(
-    { ...input, installer, buildSaveFilesBlocks: () => [{ kind: 'text', text }] },
-    { hasMissingValues: analysis.hasMissingValues, valuesFileName },
+    {
+      ...input,
+      installer,
+      hasInstallerFile: fileChange !== null,
+      buildSaveFilesBlocks: () => [{ kind: 'text', text }],
+    },
+    { hasMissingValues: analysis.hasMissingValues, valuesFileName, editInstructions },
   )
 }

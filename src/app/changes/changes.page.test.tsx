@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { applyPatch, defaultConfig, getAtPath, type JsonObject } from '../../core/index.ts'
+import { applyPatch, defaultConfig, getAtPath, type JsonObject, setAtPath } from '../../core/index.ts'
 import { generateStartingPointValues } from '../../wizard/steps/start/write.ts'
 import { dispatchEdit, undo } from '../base/state/dispatch.ts'
 import { getWizardState } from '../base/state/store.ts'
@@ -239,6 +239,28 @@ test('more etcd members lead to a folded rebuild, or to a second cluster', { tim
   expect(JSON.stringify(config().overrides)).not.toContain('"my-vcluster"')
   await step(/^Install/)
   await screen.findByText(/^This second virtual cluster starts empty/)
+})
+
+test.each([
+  ['argo-cd', 'Rebuild etcd', /Sync the new values at once.*replicas to 3\./s],
+  ['flux', 'Why etcd cannot be rebuilt', /deploy with Helm, Argo CD or Terraform/],
+] as const)('under %s, Apply has the fold "%s"', { timeout: 60_000 }, async (tool, title, text) => {
+  const values = setAtPath(
+    { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } },
+    etcd,
+    4,
+  )
+  const previous = { chart: '0.36', values, installer: { tool, name: 'team', namespace: 'tenants' } }
+  const { user, step } = await openPage({
+    config: applyPatch(defaultConfig, {
+      chart: '0.36',
+      overrides: setAtPath(values, etcd, 3),
+      cluster: { previous },
+    }),
+  })
+  await step(/^Apply/)
+  await user.click(await screen.findByText(title, { selector: 'summary, summary *' }))
+  await waitFor(() => expect(screen.getByRole('main').textContent).toMatch(text))
 })
 
 test('stricter anti-affinity leads to the volume check, and from there to the rebuild', async () => {

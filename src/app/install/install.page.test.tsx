@@ -89,6 +89,16 @@ test('shows the commands without any question, and offers to read the cluster', 
   await screen.findByRole('dialog')
 })
 
+test('names the rebuild of etcd only for a tool that has one', async () => {
+  const overrides = { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } }
+  const page = await openInstall({ ...named, overrides })
+  await choice(page, 'Argo CD')
+  await screen.findByText(/A new storage class takes a rebuild/)
+  await choice(page, 'Flux')
+  await screen.findByText(/storage class cannot be changed later/)
+  expect(steps().textContent).not.toContain('rebuild')
+})
+
 test('with an error, shows the steps below the status', async () => {
   await openInstall({ ...named, overrides: { noSuchSetting: true } })
   const faults = await screen.findByRole('region', { name: 'Open errors and warnings' })

@@ -96,7 +96,7 @@ function toChangedValueJson(row: ChangedValueRow): Api.Plan['changes'][number] {
   return { group: row.group, path: row.path, before: row.before, after: row.after, says: explanations }
 }
 
-function toStepJson({ id, title, blocks, edits = [], isOptional }: PlanStep): StepJson {
+function toStepJson({ id, title, blocks, edits = [], isOptional, reasons }: PlanStep): StepJson {
   const commands = blocks.filter((block) => block.kind === 'command').map((block) => block.text)
-  return { id, title, ...(isOptional && { optional: true }), commands, edits }
+  return { id, title, ...(isOptional && { optional: true }), ...(reasons && { reasons }), commands, edits }
 }

@@ -11,17 +11,50 @@ const claim = (volumeClaim: object) => ({ persistence: { volumeClaim } })
 const pool = { scheduling: { nodeSelector: { pool: 'a' } } }
 const ownVolume = claim({ enabled: true })
 
+const secretVariable = { env: [{ name: 'ETCD_PASSWORD', value: 'k3Xv9-qLm2-Zt8w' }] }
+const withManifest = (object: object) => ({
+  experimental: { deploy: { host: { manifestsTemplate: JSON.stringify(object) } } },
+})
+const configMap = (name: string) => withManifest({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } })
+const networkPolicy = (app: string) =>
+  withManifest({
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'own' },
+    spec: { podSelector: { matchLabels: { app } } },
+  })
+const withMount = {
+  ...members(3),
+  persistence: { addVolumes: [{ name: 'own', configMap: { name: 'own' } }] },
+}
+
+const quota = (key: string, hard: string) =>
+  JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'ResourceQuota',
+    metadata: { name: 'disks', namespace: 'team' },
+    spec: { hard: { [key]: hard } },
+    status: { hard: { [key]: hard }, used: { [key]: '4' } },
+  })
+const claimsOfOldClass = 'st1.storageclass.storage.k8s.io/persistentvolumeclaims'
+const hostFiles = {
+  'exceeded.json': quota(claimsOfOldClass, '0'),
+  'full.json': quota(claimsOfOldClass, '4'),
+  'unrelated.json': quota('services', '0'),
+}
+const [oldClass, newClass] = [claim({ storageClass: 'st1' }), claim({ storageClass: 'gp3' })]
+
 async function plan(from: string, to: string, ...options: string[]) {
   const args = ['plan', '--from=a.yaml', '--to=b.yaml', '--from-chart=0.36.1', ...options]
   const run = (...more: string[]) =>
-    tryRun([...args, ...more], { 'a.yaml': from, 'b.yaml': to, 'c.yaml': '{}' })
+    tryRun([...args, ...more], { 'a.yaml': from, 'b.yaml': to, 'c.yaml': '{}', ...hostFiles })
   const [usual, rebuild] = [await run('-o', 'json'), await run('-o', 'json', '--rebuild-etcd')]
   const [{ plan: usualSteps, ...usualRest }, { plan: steps, ...rest }] = [usual, rebuild].map(({ out }) =>
     JSON.parse(out),
   )
   expect([rebuild.code, rest]).toEqual([usual.code, usualRest])
   expect(JSON.stringify(usualSteps)).not.toContain('rebuild')
-  return { run, stepIds: steps.map(({ id }: { id: string }) => id), text: (await run()).out }
+  return { run, steps, stepIds: steps.map(({ id }: { id: string }) => id), text: (await run()).out }
 }
 
 test.each([
@@ -48,12 +81,72 @@ test('without a rebuild, another class still has its way through a second virtua
   const [from = '', to = ''] = ['st1', 'gp3'].map((storageClass) => etcd(claim({ storageClass })))
   const { text } = await plan(from, to, '--installer=flux')
   expect(text).toContain('move the volumes of workloads there')
+  expect(text).not.toMatch(/rebuild of etcd can/i)
 })
 
 const [four, three] = [etcd(members(4)), etcd(members(3))]
 const withoutClaims = claim({ enabled: false })
 
 test.each([
+  ['Argo CD, with several values files', four, three, '--installer=argo-cd', '--to=c.yaml'],
+  ['Terraform', four, three, '--installer=terraform'],
+  ['exactly half of the members', four, etcd(members(2))],
+  ['Kubernetes 1.27', four, three, '--kube-version=1.27'],
+  ['an earlier patch release that we have seen', four, three, '--from-chart=0.36.0'],
+  ['a secret outside etcd', four, etcd(members(3), { statefulSet: secretVariable })],
+  ['a new ConfigMap that etcd does not mount', four, etcd(withMount, {}, configMap('other'))],
+  [
+    'a mounted ConfigMap that exists',
+    etcd(members(4), {}, configMap('own')),
+    etcd(withMount, {}, configMap('own')),
+  ],
+  ['a new network policy for other pods', four, etcd(members(3), {}, networkPolicy('other'))],
+  ['a full quota', etcd(oldClass), etcd(newClass), '--namespace=team', '--cluster=full.json'],
+  [
+    'an exceeded quota of other objects',
+    etcd(oldClass),
+    etcd(newClass),
+    '--namespace=team',
+    '--cluster=unrelated.json',
+  ],
+])('there is a rebuild for %s', async (_, from, to, ...options) => {
+  expect((await plan(from, to, ...options)).steps[0]).toMatchObject({ id: 'rebuild-conditions' })
+})
+
+test.each([
+  [
+    'real value of telemetry.machineID',
+    four,
+    etcd(members(3), {}, { telemetry: { machineID: '${var.id}' } }),
+    '--installer=terraform',
+  ],
+  ['--charts', four, three, '--from-chart=0.37.2'],
+  ['etcd 3.7', ...[4, 3].map((count) => etcd({ ...members(count), image: { tag: '3.7.1-0' } }))],
+  ['Kubernetes 1.27', four, three, '--kube-version=1.26'],
+  ['Take two rebuilds or more, the first to 2', three, etcd(members(1))],
+  ['the first to 3', etcd(members(5)), etcd(members(2)), '--installer=argo-cd'],
+  ['secret in controlPlane', four, etcd({ ...members(3), ...secretVariable })],
+  ['secret in controlPlane', etcd({ ...members(4), ...secretVariable }), three],
+  ['depends on the ConfigMap own', four, etcd(withMount, {}, configMap('own'))],
+  ['depends on the NetworkPolicy own', four, etcd(members(3), {}, networkPolicy('vcluster-etcd'))],
+  [
+    'depends on the ResourceQuota',
+    four,
+    etcd(members(3), {}, { policies: { resourceQuota: { enabled: true } } }),
+  ],
+  ['depends on the LimitRange', etcd(members(4), {}, { policies: { limitRange: { enabled: true } } }), three],
+  [
+    'depends on the ServiceAccount own',
+    four,
+    etcd(members(3), { advanced: { serviceAccount: { name: 'own' } } }),
+  ],
+  [
+    'The quota disks is exceeded',
+    etcd(oldClass),
+    etcd(newClass),
+    '--namespace=team',
+    '--cluster=exceeded.json',
+  ],
   ['deploy with Helm', four, three, '--installer=flux'],
   ['deploy with Helm', four, three, '--installer=vcluster'],
   ['one values file', four, three, '--to=c.yaml'],
@@ -75,8 +168,9 @@ test.each([
   ['--force-new-cluster', four, etcd({ ...members(3), extraArgs: ['--force-new-cluster'] })],
   ['does not show which values run', four, three, '--from-chart=0.28.0'],
   ['OrderedReady', four, etcd({ ...members(3), scheduling: { podManagementPolicy: 'OrderedReady' } })],
-])('there is no rebuild, and the plan says why: %s', async (reason, from, to, ...options) => {
-  const { stepIds, text } = await plan(from, to, ...options)
+])('there is no rebuild, and the plan says why: %s', async (reason = '', from = '', to = '', ...options) => {
+  const { steps, stepIds, text } = await plan(from, to, ...options)
+  expect(steps[0].reasons.join()).toContain(reason)
   expect([stepIds[0], stepIds.includes('rebuild-etcd')]).toEqual(['no-rebuild', false])
   expect(/^A rebuild of etcd .*/m.exec(text)?.[0]).toContain(reason)
 })
@@ -114,4 +208,51 @@ test.each([
   const request = { id: 'a', chart: '0.36', values: flawedValues, release: { isUpgrade: true }, cluster }
   const { out } = await tryRun(['lint', '--batch'], { '-': JSON.stringify(request) })
   expect(out.match(/plan --rebuild-etcd/g) ?? []).toHaveLength(count)
+})
+
+const application = JSON.stringify({
+  apiVersion: 'argoproj.io/v1alpha1',
+  kind: 'Application',
+  metadata: { name: 'shop' },
+  spec: { source: { chart: 'vcluster', targetRevision: '0.36.1', helm: { values: flawedValues } } },
+})
+const helmRelease = JSON.stringify({
+  apiVersion: 'helm.toolkit.fluxcd.io/v2',
+  kind: 'HelmRelease',
+  metadata: { name: 'shop' },
+  spec: { chart: { spec: { chart: 'vcluster', version: '0.36.1' } }, values: JSON.parse(flawedValues) },
+})
+
+test.each([
+  ['Argo CD', true, application, '1.27'],
+  ['an old host', false, application, '1.26'],
+  ['Flux', false, helmRelease, '1.27'],
+])('with %s, the warnings name the rebuild: %s', async (_, isNamed, file, kubeVersion) => {
+  const { out } = await tryRun(['lint', 'a.yaml', `--kube-version=${kubeVersion}`], { 'a.yaml': file })
+  expect([/rebuil[dt]/.test(out), out.includes('it takes a second cluster')]).toEqual([isNamed, !isNamed])
+})
+
+test('a comment for a pull request has the script, although the way back does not fit too', async () => {
+  const { out } = await (await plan(four, three)).run('--rebuild-etcd', '-o', 'markdown')
+  expect(out).toMatch(/Done: etcd is rebuilt[^]*go back[^]*This step is too long/)
+})
+
+test("etcd's StatefulSet survives the report, and the replacement of the placeholders", async () => {
+  const annotations = { note: "it's ##[x] é $x" }
+  const { out } = await (await plan(four, etcd({ ...members(3), annotations }))).run('--rebuild-etcd')
+  const filledIn = out.replaceAll('NAMESPACE', 'team').replaceAll('NAME', 'shop')
+  const json = /new_etcd='(.*?})'\n/s.exec(filledIn)?.[1]?.replaceAll(String.raw`'\''`, "'")
+  expect(JSON.parse(json ?? '')).toMatchObject({
+    metadata: {
+      name: 'shop-etcd',
+      annotations: { ...annotations, 'meta.helm.sh/release-namespace': 'team' },
+    },
+    spec: {
+      template: {
+        spec: {
+          containers: [{ env: [{ name: 'NAME' }], command: expect.arrayContaining(['--name=$(NAME)']) }],
+        },
+      },
+    },
+  })
 })

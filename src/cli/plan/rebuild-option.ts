@@ -31,6 +31,7 @@ export function applyRebuildOption(
     id: 'no-rebuild',
     title: 'Do not rebuild etcd',
     blocks: [{ kind: 'list', items: rebuild.obstacles }],
+    reasons: rebuild.obstacles,
   }
   return {
     plan: { ...plan, steps: [step, ...plan.steps], stepsForDisplay: [step, ...plan.stepsForDisplay] },

@@ -43,14 +43,19 @@ export function buildPauseAndResumeSteps(
   upgrades: readonly PlannedUpgrade[],
   steps: readonly PlanStep[],
 ): PauseAndResumeSteps | null {
-  // This is `input.installer`, with placeholders for the names that we do not know.
-  const installer = getInstallerForCommands(input)
-  const controls = getInstallerOperations(installer).automaticRollbackOrSync
+  const controls = getInstallerOperations(input.installer).automaticRollbackOrSync
   if (!controls) return null
   const hasIrreversibleUpgrade = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
   const wouldSyncUndoStep = controls.isAutomaticSync && steps.some(isStepUndoneBySync)
   const needsPause = hasIrreversibleUpgrade || wouldSyncUndoStep
-  if (!needsPause) return null
+  return needsPause ? buildUnconditionalPauseSteps(input) : null
+}
+
+/** Returns null if the installer, or the user's file, has no automation. */
+export function buildUnconditionalPauseSteps(input: PlanInput): PauseAndResumeSteps | null {
+  const installer = getInstallerForCommands(input)
+  const controls = getInstallerOperations(installer).automaticRollbackOrSync
+  if (!controls) return null
   if (isAutomationOffInInstallerFile(input)) return buildVerifyOnlySteps(controls, installer)
   return { pauseStep: buildPauseStep(input, controls), resumeStep: buildResumeStep(input, controls) }
 }

@@ -1,20 +1,26 @@
 import { t } from '../../i18n/index.ts'
 import { listChangeEffects } from '../../core/cluster/changes/effects.ts'
-import { listEtcdRebuildObstacles } from '../../core/cluster/changes/etcd-rebuild.ts'
+import { listEtcdRebuildObstacles } from '../../core/cluster/changes/etcd-rebuild/obstacles.ts'
 import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
-import { addContextGuard, buildKubeContextPrompt } from '../runbook/host-guard.ts'
-import { findBackupCronJob } from '../runbook/stores/backup-job.ts'
+import { buildKubeContextPrompt } from '../runbook/host-guard.ts'
 import { describeEtcdPrograms, findDeployedEtcdMinor } from '../runbook/stores/etcd.ts'
 import type { EtcdContext } from '../runbook/stores/rebuild/checks.ts'
 import { selectOldVolumes } from '../runbook/stores/rebuild/functions.ts'
-import { buildRebuildScript, buildWayBackScript } from '../runbook/stores/rebuild/scripts.ts'
+import { buildRebuildScript } from '../runbook/stores/rebuild/rebuild.ts'
+import { buildWayBackScript } from '../runbook/stores/rebuild/way-back.ts'
 import { buildRetainedVolumeBlocks } from '../runbook/stores/workload-volumes.ts'
-import { kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
+import { kubectlWithoutNamespace, runbookBlock } from '../runbook/write.ts'
 import { findErrorsNotInRunningRelease } from './findings.ts'
-import { buildRunbookContextOfState, type PlanInput, type PlanStep } from './input.ts'
+import {
+  buildRunbookContextOfState,
+  getInstallerForCommands,
+  type PlanInput,
+  type PlanStep,
+} from './input.ts'
 import { planFileForState } from './new-files.ts'
 import { addGuardsAndRemoveRepeats } from './steps/finish-steps.ts'
 import { buildHostCheckSteps, buildPlaceholderHint, findNewHostChecks } from './steps/preparations.ts'
+import { buildInstallerSteps, stayInContext } from './steps/rebuild-installer-steps.ts'
 import { buildListNodesBlocks } from './steps/volume-check-step.ts'
 
 // The steps that rebuild deployed etcd. They are an alternative to the plan, and never part of it.
@@ -23,13 +29,18 @@ export type EtcdRebuild =
   | { readonly isPossible: true; readonly steps: readonly PlanStep[] }
   | { readonly isPossible: false; readonly obstacles: readonly string[] }
 
-/**
- * Returns null if the change is not one that a rebuild makes.
- * @param valuesFileName the name under which the user saves the new values, if they are in no file yet
- */
+interface RebuildOptions {
+  readonly hasMissingValues?: boolean
+  /** The name under which Helm's user saves the new values, if they are in no file yet. */
+  readonly valuesFileName?: string
+  /** How to change the files of another installer, if none of them has the new values yet. */
+  readonly editInstructions?: readonly string[]
+}
+
+/** Returns null if the change is not one that a rebuild makes. */
 export function planEtcdRebuild(
   input: PlanInput,
-  { hasMissingValues = false, valuesFileName = '' } = {},
+  { hasMissingValues = false, valuesFileName = '', editInstructions = [] }: RebuildOptions = {},
 ): EtcdRebuild | null {
   const { runningRelease, newRelease } = input
   // Every plan asks, so the effects are listed again only where they can matter.
@@ -37,7 +48,7 @@ export function planEtcdRebuild(
   const effects = listChangeEffects(runningRelease, newRelease)
   const isInDoubt = hasMissingValues || input.hasLegacyValuesFormat === true
   const change = { runningRelease, newRelease, effects, hasMissingValues: isInDoubt }
-  const knownObstacles = listEtcdRebuildObstacles(change, input.installer)
+  const knownObstacles = listEtcdRebuildObstacles(change, input.installer, input.config)
   if (!knownObstacles) return null
   const [oldContext, newContext] = [runningRelease, newRelease].map((state) =>
     buildRunbookContextOfState(input, state),
@@ -48,40 +59,44 @@ export function planEtcdRebuild(
 
   const errors = findErrorsNotInRunningRelease(input, newRelease).map(({ message }) => message)
   const obstacles = [...knownObstacles, ...errors, ...(input.migrationMessages ?? [])]
-  if (findBackupCronJob(from)?.name !== findBackupCronJob(to)?.name)
-    obstacles.push(t`Add or remove the backup job in a change of its own.`)
   if (obstacles.length > 0) return { isPossible: false, obstacles }
 
   const userFile = input.files?.newStateFile
   const file = planFileForState({ ...input, hasInstallerFile: false }, newRelease)
-  const script = buildRebuildScript(from, to, userFile ?? (valuesFileName || file.name))
-  if (!script) return null
-  const saveBlocks = userFile === undefined ? (input.buildSaveFilesBlocks?.([file]) ?? []) : []
+  const installer = getInstallerForCommands(input)
+  const rebuild = { from, to, installer, valuesFile: userFile ?? (valuesFileName || file.name) }
+  const [script, wayBack] = [buildRebuildScript(rebuild), buildWayBackScript(rebuild)]
+  if (!script || !wayBack) return null
+  const isHelm = installer.tool === 'helm'
+  const saveBlocks = isHelm && userFile === undefined ? (input.buildSaveFilesBlocks?.([file]) ?? []) : []
+  const installerSteps = buildInstallerSteps(input, rebuild, editInstructions)
   const steps = [
-    buildConditionsStep(input, to),
+    buildConditionsStep(input, to, installerSteps.conditions),
     ...buildHostCheckSteps(findNewHostChecks(input, newRelease)),
     ...(saveBlocks.length > 0
       ? [{ id: 'save-files', title: t`Save the new values`, blocks: saveBlocks }]
       : []),
+    ...installerSteps.before,
     {
       id: 'rebuild-etcd',
       title: t`Rebuild etcd`,
       blocks: [
         runbookBlock.text(describeEtcdPrograms(findDeployedEtcdMinor(from))),
         runbookBlock.warning(
-          t`A scheduling gate keeps the control plane from starting on an empty etcd, where it would delete all workloads. Never remove the gate. Do not use "kubectl rollout undo", or Helm's --force or --force-replace: they remove it.`,
+          t`A scheduling gate keeps the control plane from starting on an empty etcd, where it would delete all workloads. Never remove the gate. Do not use "kubectl rollout undo", or force a replacement (--force, --force-replace, Replace=true, force_update): both remove it.`,
         ),
         buildKubeContextPrompt(),
         ...stayInContext(
           runbookBlock.titledCommand(
             t`Check, lock the control plane, and rebuild etcd`,
             script,
-            t`You should see "Done". After an error or Ctrl-C, run the block again, or go back. If Helm 4 reports a conflict, add --force-conflicts to its command. The snapshots contain all Secrets.`,
+            t`You should see "Done". After an error or Ctrl-C, run the block again, or go back. The snapshots contain all Secrets.`,
           ),
         ),
       ],
     },
-    buildFinalStep(to),
+    ...installerSteps.after,
+    buildFinalStep(to, isHelm),
     {
       id: 'roll-back',
       title: t`Only if the rebuild cannot finish: go back`,
@@ -90,28 +105,29 @@ export function planEtcdRebuild(
         buildKubeContextPrompt(),
         ...stayInContext(
           runbookBlock.titledCommand(
-            t`Return to the old volumes and values`,
-            buildWayBackScript(from),
-            t`You should see "Done". After an error or Ctrl-C, run this block again. Then keep the old values in your own file, and see the volumes in the last step of the rebuild.`,
+            t`Return to the old volumes`,
+            wayBack,
+            t`You should see "Done". After an error or Ctrl-C, run this block again. Then see the volumes in the last step of the rebuild.`,
           ),
         ),
+        ...installerSteps.afterWayBack,
       ],
     },
   ]
   return { isPossible: true, steps: addGuardsAndRemoveRepeats(input, steps) }
 }
 
-const stayInContext = (...blocks: readonly RunbookBlock[]): readonly RunbookBlock[] =>
-  blocks.map((block) => (block.kind === 'command' ? addContextGuard(block) : block))
-
-const buildConditionsStep = (input: PlanInput, { deployedEtcd }: EtcdContext): PlanStep => ({
+const buildConditionsStep = (
+  input: PlanInput,
+  { deployedEtcd }: EtcdContext,
+  conditions: readonly string[],
+): PlanStep => ({
   id: 'rebuild-conditions',
   title: t`Continue only on three conditions`,
   blocks: [
     ...runbookBlock.list([
-      t`You run Helm yourself. These steps are not for a release of Terraform, Argo CD, Flux or the vCluster CLI.`,
+      ...conditions,
       t`The API stops, for about 2 minutes if the cluster is small. Workloads keep running.`,
-      t`Nothing else may deploy this release until your own file has the new values.`,
     ]),
     ...buildPlaceholderHint(input),
     ...buildListNodesBlocks([{ title: 'etcd', newWorkload: deployedEtcd }]),
@@ -121,16 +137,22 @@ const buildConditionsStep = (input: PlanInput, { deployedEtcd }: EtcdContext): P
   ],
 })
 
-const buildFinalStep = (context: EtcdContext): PlanStep => ({
+const buildFinalStep = (context: EtcdContext, isHelm: boolean): PlanStep => ({
   id: 'finish-rebuild',
-  title: t`Update your own file, and review the volumes`,
+  title: isHelm ? t`Update your own file, and review the volumes` : t`Review the volumes`,
   blocks: [
     runbookBlock.warning(
-      t`Put the new values into the file that you deploy. Do not deploy the old ones or roll back, even if the control plane does not start: that may break etcd.`,
+      isHelm
+        ? t`Put the new values into the file that you deploy. Do not deploy the old ones or roll back, even if the control plane does not start: that may break etcd.`
+        : t`Never revert to the old values, even if the control plane does not start: that may break etcd.`,
     ),
-    runbookBlock.text(
-      t`Under Helm 4, the next upgrade that changes the replicas of the control plane needs --force-conflicts.`,
-    ),
+    ...(isHelm
+      ? [
+          runbookBlock.text(
+            t`Under Helm 4, the next upgrade that changes the replicas of the control plane needs --force-conflicts.`,
+          ),
+        ]
+      : []),
     ...stayInContext(
       runbookBlock.titledCommand(
         t`List the old volumes of etcd`,

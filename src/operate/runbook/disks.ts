@@ -14,7 +14,7 @@ import {
 } from '../../core/text/shell/compose.ts'
 import type { RunbookContext } from './runbook-context.ts'
 import { type CommandTarget, kubectl, type RunbookSection, runbookBlock } from './write.ts'
-import { describeEtcdClassChange } from '../../core/cluster/changes/effects/immutable-field-effects.ts'
+import { describeEtcdClassChange } from './immutable-settings.ts'
 
 // The runbook's section "Check the disks". etcd times its own syncs, so asking it creates nothing, whereas a
 // test pod could use up a static volume.
@@ -45,7 +45,7 @@ export function buildDisksSection(context: RunbookContext): RunbookSection | nul
       runbookBlock.text(
         [
           context.topology.store === 'deployed-etcd'
-            ? describeEtcdClassChange()
+            ? describeEtcdClassChange(context)
             : t`Changing the class needs new volumes: restore a backup into a new virtual cluster on SSDs.`,
           t`Only if this one is still empty, remove it with its volume claims and install it again.`,
         ].join(' '),

@@ -114,10 +114,19 @@ export function addKubeContextGuards(
 export const addContextGuard = (block: RunbookCommandBlock): RunbookCommandBlock =>
   addGuardToBlock({ ...block, ...appendOptionToCalls(block, chooseContextOption) }, contextGuard)
 
-function chooseContextOption({ program }: ProgramCall): ShellOption | null {
+const chooseContextOption = (call: ProgramCall): ShellOption | null =>
+  call.text.includes(argoContext) ? null : toContextOption(call, '$HOST_CONTEXT')
+
+function toContextOption({ program }: ProgramCall, context: string): ShellOption | null {
   const optionName = kubeContextOptionsByProgram[program]
-  return optionName === undefined ? null : [optionName, wordWithShellVariables('$HOST_CONTEXT')]
+  return optionName === undefined ? null : [optionName, wordWithShellVariables(context)]
 }
+
+const argoContext = '${ARGO_CONTEXT:-${HOST_CONTEXT:?}}'
+
+/** Names the context in calls for Argo CD's objects, which may be in another cluster than the host. */
+export const addArgoContext = (command: PrintedCommand): PrintedCommand =>
+  appendOptionToCalls(command, (call) => toContextOption(call, argoContext))
 
 export const buildKubeContextPrompt = (): RunbookBlock =>
   runbookBlock.command(

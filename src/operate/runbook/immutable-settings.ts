@@ -1,10 +1,9 @@
 import { t } from '../../i18n/index.ts'
 import { summariseEffect } from '../../core/cluster/changes/effect.ts'
-import { describeEtcdClassChange } from '../../core/cluster/changes/effects/immutable-field-effects.ts'
 import { storeDisplayNames } from '../../core/cluster/topology/stores.ts'
 import type { Json, Path } from '../../core/text/json.ts'
 import { formatPath, getAtPath } from '../../core/text/values/tree.ts'
-import type { RunbookContext } from './runbook-context.ts'
+import { isEtcdRebuildPossible, type RunbookContext } from './runbook-context.ts'
 import { type RunbookSection, runbookBlock } from './write.ts'
 import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
 
@@ -94,7 +93,9 @@ function listWorkloadRows(context: RunbookContext): readonly SettingRow[] {
       buildSettingRow(
         context,
         replicasPath,
-        t`A different number takes a rebuild of etcd: a plain upgrade breaks it.`,
+        isEtcdRebuildPossible(context)
+          ? t`A different number takes a rebuild of etcd: a plain upgrade breaks it.`
+          : t`A different number takes a second virtual cluster: an upgrade breaks etcd.`,
       ),
       ...listStatefulSetRows(context, deployedEtcdPath),
     )
@@ -102,12 +103,19 @@ function listWorkloadRows(context: RunbookContext): readonly SettingRow[] {
   return rows
 }
 
+export const describeEtcdClassChange = (context: RunbookContext): string =>
+  isEtcdRebuildPossible(context)
+    ? `${summariseEffect('claim-class-fixed')} ${t`A rebuild of etcd can move the data instead.`}`
+    : summariseEffect('claim-class-fixed')
+
 /** Lists the settings that become immutable fields of a StatefulSet. */
 function listStatefulSetRows(context: RunbookContext, statefulSetPath: Path): readonly SettingRow[] {
   const policyPath = [...statefulSetPath, 'scheduling', 'podManagementPolicy']
   const claimPath = [...statefulSetPath, 'persistence', 'volumeClaim']
   const classChange =
-    statefulSetPath === deployedEtcdPath ? describeEtcdClassChange() : summariseEffect('claim-class-fixed')
+    statefulSetPath === deployedEtcdPath
+      ? describeEtcdClassChange(context)
+      : summariseEffect('claim-class-fixed')
   return [
     buildSettingRow(context, policyPath, summariseEffect('pod-management-fixed')),
     buildSettingRow(

@@ -1,5 +1,7 @@
 import type { Catalog } from '../../core/chart/catalog/catalog.ts'
 import { type Manifest, findRenderedObject } from '../../core/chart/render/chart.ts'
+import { resolveInstaller } from '../../core/cluster/assumptions/assume.ts'
+import { canRebuildEtcd } from '../../core/cluster/changes/etcd-rebuild/limits.ts'
 import { type Distro, resolveDistro } from '../../core/cluster/topology/distro.ts'
 import type { Topology } from '../../core/cluster/topology/topology.ts'
 import {
@@ -106,6 +108,9 @@ export function findEtcdClientPort({ rendered }: RunbookContext): string {
 /** Checks whether a setting is `true`, as a boolean or a string. */
 export const isEffectiveSettingTrue = ({ view }: RunbookContext, path: Path): boolean =>
   read.switchAsString(view.effectiveValues, path) === 'true'
+
+export const isEtcdRebuildPossible = ({ catalog, view, config }: RunbookContext): boolean =>
+  canRebuildEtcd({ ...view, catalog, overrides: config.overrides }, resolveInstaller(config), config.cluster)
 
 export const syncsNamespaces = (runbookContext: RunbookContext): boolean =>
   isEffectiveSettingTrue(runbookContext, ['sync', 'toHost', 'namespaces', 'enabled'])

@@ -248,3 +248,12 @@ test('an upgrade takes the chart from the same registry as the installation', as
   }
   expect(commandsIn(await blocksOf('upgrade', '0.36', { overrides })).join()).toContain('oci://reg.example/')
 })
+
+test.each([
+  ['terraform', 4],
+  ['flux', 0],
+] as const)('with %s, the runbook names a rebuild of etcd as a way out %i times', async (tool, count) => {
+  const overrides = { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } }
+  const runbook = buildRunbook(await runbookCase('0.36', { overrides, cluster: { tool } }))
+  expect(JSON.stringify(runbook).match(/a rebuild of etcd/gi) ?? []).toHaveLength(count)
+})

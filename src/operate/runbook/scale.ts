@@ -5,6 +5,7 @@ import { wordWithShellVariables } from '../../core/text/shell/command.ts'
 import { declarePlaceholderVariable } from '../../core/text/shell/compose.ts'
 import { buildApplyAndVerifyBlocks, addGitOpsPauseWithoutResume } from './installers.ts'
 import {
+  isEtcdRebuildPossible,
   listVolumeClaimRefs,
   type NamedWorkload,
   listNamedWorkloads,
@@ -32,7 +33,8 @@ export function buildScaleSection(context: RunbookContext): RunbookSection {
 }
 
 /** Says how the number of replicas can change, which depends on the backing store. */
-function adviseOnReplicas({ topology, deployedEtcd }: RunbookContext): readonly string[] {
+function adviseOnReplicas(context: RunbookContext): readonly string[] {
+  const { topology, deployedEtcd } = context
   if (topology.store === 'sqlite') return [t`SQLite is a file in one pod, so it allows only one replica.`]
   if (topology.store === 'embedded-etcd') {
     return [
@@ -41,10 +43,11 @@ function adviseOnReplicas({ topology, deployedEtcd }: RunbookContext): readonly 
   }
   const controlPlaneAdvice = t`Set ${replicasSetting} to any number and upgrade. Two replicas are enough to survive the loss of one: they need no quorum.`
   if (!deployedEtcd) return [controlPlaneAdvice]
-  return [
-    controlPlaneAdvice,
-    t`Do not change the number of etcd members (${deployedEtcd.replicas}), except to 0 and back: new members would form a separate cluster. Another number takes a rebuild of etcd: see Apply in the wizard, or "plan --rebuild-etcd". Where that is not possible, migrate to embedded etcd or recreate the virtual cluster.`,
-  ]
+  const warning = t`Do not change the number of etcd members (${deployedEtcd.replicas}), except to 0 and back: new members would form a separate cluster.`
+  const wayOut = isEtcdRebuildPossible(context)
+    ? t`Another number takes a rebuild of etcd: see Apply in the wizard, or "plan --rebuild-etcd".`
+    : t`For another number, migrate to embedded etcd or recreate the virtual cluster.`
+  return [controlPlaneAdvice, `${warning} ${wayOut}`]
 }
 
 /**

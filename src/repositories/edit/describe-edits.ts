@@ -225,14 +225,14 @@ export function planManualUpgrade(input: PlanInput): Plan {
   for (const upgrade of upgrades) {
     // A `UpgradePatch` tells the plan how the files change. Here there is no patch file to name, so the
     // plan shows the instructions instead of `git apply`.
-    const instructionsOnly = { name: null, files: [], instructions: listUpgradeInstructions(upgrade, input) }
+    const instructionsOnly = { name: null, files: [], instructions: listEditInstructions(upgrade, input) }
     patchesByUpgradeId.set(upgrade.id, instructionsOnly)
   }
   return buildPlan({ ...input, patchesByUpgradeId })
 }
 
-function listUpgradeInstructions(
-  { from, to }: Plan['upgrades'][number],
+export function listEditInstructions(
+  { from, to }: Pick<Plan['upgrades'][number], 'from' | 'to'>,
   input: PlanInput,
 ): readonly string[] {
   const instructions: string[] = []

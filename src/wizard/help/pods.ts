@@ -188,7 +188,7 @@ export const availabilityHelp: HelpTable = {
     help: 'Number of control-plane pods. All of them serve the API, and one is the leader. SQLite supports only one; with embedded etcd, use an odd number.',
   },
   'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas': {
-    help: 'Number of etcd members: 1, 3 or 5, because even numbers add no fault tolerance. A later change takes a rebuild of etcd: the chart never adds or removes members of a running cluster.',
+    help: 'Number of etcd members: 1, 3 or 5, because even numbers add no fault tolerance. No upgrade can change it: the chart never adds or removes members of a running cluster.',
   },
   'controlPlane.statefulSet.highAvailability.leaseDuration': {
     help: 'How long a standby replica waits after the last renewal before it becomes the leader. Must be longer than the renew deadline.',

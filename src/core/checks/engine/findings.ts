@@ -7,7 +7,11 @@ import { parseMinorNumber, isChartPackageId } from '../../text/formats/minor.ts'
 import type { Path } from '../../text/json.ts'
 import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { PathSet } from '../../text/values/path-set.ts'
-import { findPlaceholderPaths, removePlaceholders } from '../../text/values/placeholders.ts'
+import {
+  findPlaceholderPaths,
+  isRenderedByChart,
+  removePlaceholders,
+} from '../../text/values/placeholders.ts'
 import { downgradeHarmfulFixes } from './fix-results.ts'
 import { rules } from '../rules/index.ts'
 import { removeRedundantFindings } from './redundant.ts'
@@ -84,11 +88,6 @@ function buildRuleContext(input: RuleInput): RuleContext {
     runningCluster: buildRunningClusterValues(input),
     placeholderPaths,
   }
-}
-
-/** `{{ … }}` in a `manifestsTemplate` is not a placeholder, because the chart renders it itself. */
-function isRenderedByChart(path: Path): boolean {
-  return path.at(-1) === 'manifestsTemplate'
 }
 
 /**

@@ -37,7 +37,7 @@ const harmlessVerbsByScope: Readonly<Record<Exclude<CommandChangeScope, 'cluster
     aws: ['eks describe-addon', 's3api head-bucket'],
     eksctl: ['get'],
     flux: ['get'],
-    argocd: ['app get', 'app wait', 'cluster list', 'proj get'],
+    argocd: ['app get', 'app manifests', 'app wait', 'cluster list', 'proj get'],
     etcdctl: ['endpoint', 'get', 'member list'],
     docker: ['info', 'logs', 'manifest inspect', 'ps'],
     mysqladmin: ['ping'],

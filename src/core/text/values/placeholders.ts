@@ -90,6 +90,11 @@ export function findPlaceholderPaths(value: Json, path: Path = []): readonly Pat
   })
 }
 
+/** `{{ … }}` in a `manifestsTemplate` is not a placeholder, because the chart renders it itself. */
+export function isRenderedByChart(path: Path): boolean {
+  return path.at(-1) === 'manifestsTemplate'
+}
+
 /**
  * Returns the values without the entries that have external placeholders, so that the rest can be checked.
  */

@@ -5,6 +5,7 @@ import {
   buildChangeRows,
   describeUncheckedVersions,
 } from '../../../core/cluster/changes/index.ts'
+import { isRecoveryStep, type PlanStep } from '../../../operate/plan/plan.ts'
 import { formatRunbookMarkdown } from '../../../operate/runbook/markdown.ts'
 import { PrivateTextRedactor } from '../../../core/cluster/secrets/index.ts'
 import type { ImportedRelease } from '../../../import/index.ts'
@@ -89,10 +90,18 @@ export function formatPullRequestComment(
   if (diffSection !== null && canAppend(markdown, diffSection)) markdown += diffSection
   else markdown += `\n${t`The changed lines are too long for a comment.`}\n`
 
-  const planSection = formatPlanSection(change)
-  if (canAppend(markdown, planSection)) markdown += planSection
-  else markdown += `\n${t`The plan is too long for a comment. Run the same command with --output text.`}\n`
-  return markdown
+  const steps = change.plan.stepsForDisplay
+  for (const shownSteps of [steps, steps.map(omitWayBack)]) {
+    const planSection = formatPlanSection(shownSteps)
+    if (canAppend(markdown, planSection)) return markdown + planSection
+  }
+  return `${markdown}\n${t`The plan is too long for a comment. Run the same command with --output text.`}\n`
+}
+
+function omitWayBack(step: PlanStep): PlanStep {
+  if (!isRecoveryStep(step)) return step
+  const text = t`This step is too long for a comment. Before you start, run the same command with --output text.`
+  return { ...step, blocks: [{ kind: 'warning', text }] }
 }
 
 /** Hides the texts that releases have taken from Secrets. The command line does that for all its output. */
@@ -207,8 +216,8 @@ function formatDiffBlock(diff: string): string {
   return `<pre lang="diff">\n${escapedDiff}</pre>\n`
 }
 
-function formatPlanSection({ plan }: PlannedChange): string {
-  const numberedSteps = plan.stepsForDisplay.map((step, index) => ({
+function formatPlanSection(steps: readonly PlanStep[]): string {
+  const numberedSteps = steps.map((step, index) => ({
     ...step,
     title: `${index + 1}. ${step.title}`,
   }))

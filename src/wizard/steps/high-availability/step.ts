@@ -62,7 +62,7 @@ const replicaRows: readonly FormRow[] = [
     {
       path: `${etcdStatefulSetPath}.highAvailability.replicas`,
       title: 'etcd members',
-      help: 'A later change takes a rebuild of etcd.',
+      help: 'No upgrade can change this later.',
       format: 'positive',
       when: hasEtcdPods,
     },

@@ -54,7 +54,7 @@ const defineClaimRow = (persistencePath: string, when: ConfigCondition): FormRow
       title: 'Storage class',
       help:
         persistencePath === etcdPersistencePath
-          ? 'Must exist on the host. A later change takes a rebuild.'
+          ? 'Must exist on the host. No upgrade can change it later.'
           : 'Must exist on the host cluster. Cannot be changed later.',
       format: 'dns-subdomain',
       suggestions: suggestStorageClassNames,

@@ -1,9 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
+import { resolveInstaller } from '../../../cluster/assumptions/assume.ts'
+import { canRebuildEtcd } from '../../../cluster/changes/etcd-rebuild/limits.ts'
 import { getAtPath, isPathPrefix, isSameJson } from '../../../text/values/tree.ts'
 import type { RawFinding, RuleContext } from '../../engine/rule.ts'
 
 // No upgrade can change the members, the storage class or the placement of a running deployed etcd. So its
-// warnings name the rebuild instead of a fix, which would only give an error.
+// warnings name the rebuild or a second cluster instead of a fix, which would only give an error.
 
 const deployedEtcdPath = ['controlPlane', 'backingStore', 'etcd', 'deploy']
 
@@ -24,10 +26,31 @@ export function addEtcdWayOut(
       isSameJson(getAtPath(runningCluster.values, path) ?? null, getAtPath(values, path) ?? null)
     : release.isUpgrade
   if (!isFaultRunning) return finding
-  const wayOut =
-    runningCluster && isInWebPage ? describeWayToApply(isPlacement) : describeWayToPlan(isPlacement)
-  return { ...finding, message: `${finding.message} ${wayOut}`, namesWayOut: true }
+  const addWayOut = (wayOut: string): RawFinding => ({
+    ...finding,
+    message: `${finding.message} ${wayOut}`,
+    namesWayOut: true,
+  })
+  if (isRebuildPossible(context))
+    return addWayOut(
+      runningCluster && isInWebPage ? describeWayToApply(isPlacement) : describeWayToPlan(isPlacement),
+    )
+  return isPlacement
+    ? finding
+    : addWayOut(t`On a running virtual cluster, fixing this can cause damage: it takes a second cluster.`)
 }
+
+const isRebuildPossible = (context: RuleContext): boolean =>
+  canRebuildEtcd(
+    {
+      catalog: context.catalog,
+      overrides: context.overridesAsWritten ?? context.overrides,
+      effectiveValues: context.values,
+      manifests: context.renderedChart?.manifests ?? [],
+    },
+    resolveInstaller(context),
+    context.cluster,
+  )
 
 const describeWayToApply = (isPlacement: boolean): string =>
   isPlacement

@@ -1,10 +1,9 @@
-import { t } from '../../../../i18n/index.ts'
 import type { Workload } from '../../topology/workloads.ts'
 import { type Json, type JsonArray, type JsonObject, isObject } from '../../../text/json.ts'
 import { isSameJson, getAtPath, setAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { compareManifests } from '../compare-manifests.ts'
 import { parseSizeBytes, findImmutableStatefulSetChanges } from './immutable-fields.ts'
-import { type ChangeEffect, createEffect, summariseEffect } from '../effect.ts'
+import { type ChangeEffect, createEffect } from '../effect.ts'
 import type { RemedyStepId } from '../remedy-steps.ts'
 import { listRejectedServiceChanges } from './service.ts'
 import { findReleaseObjects, type RenderedRelease } from '../rendered-release.ts'
@@ -124,15 +123,10 @@ function buildClaimTemplatesEffect({ component, oldSpec, newSpec }: StatefulSetU
     ...buildComponentField(component),
     fallbackSectionPath: persistencePath,
   }
-  if (effectId === 'claim-class-fixed' && component === 'etcd')
-    return { ...createEffect(effectId, paths, details), summary: describeEtcdClassChange() }
   if (effectId !== 'claims-grow-by-hand') return createEffect(effectId, paths, details)
   const remedySteps = prependRetainStepIfNeeded(oldSpec, ['expand-claims', 'orphan-statefulset', 'upgrade'])
   return createEffect(effectId, paths, { ...details, remedySteps })
 }
-
-export const describeEtcdClassChange = (): string =>
-  `${summariseEffect('claim-class-fixed')} ${t`With Helm, a rebuild of etcd can move the data instead.`}`
 
 /**
  * The manual steps delete the StatefulSet. If its volume claims would be deleted with it, a step that retains

@@ -36,7 +36,7 @@ const hasOwner = (application: InstallerDetails): boolean => application.owners 
  * Checks whether we know that the user's file defines the whole Application. Only then do we print
  * `kubectl apply` for the file. Applying an incomplete file would overwrite settings in the cluster.
  */
-const canApplyFile = (application: InstallerDetails): boolean => application.areInputsKnown === true
+export const canApplyFile = (application: InstallerDetails): boolean => application.areInputsKnown === true
 
 export const argoOperations: InstallerOperations = {
   takesValuesFile: false,
@@ -152,7 +152,7 @@ function buildRemoveStep(application: InstallerDetails): InstallerStep {
  * `syncCommand` if there is one. If we know no command for the update, the text asks the user to deploy the
  * file first.
  */
-function buildUpdateStep(
+export function buildUpdateStep(
   application: InstallerDetails,
   text: string,
   syncCommand?: PrintedCommand,

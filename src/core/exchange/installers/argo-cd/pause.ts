@@ -42,6 +42,12 @@ export function buildArgoPauseCheckStep(application: InstallerDetails): Installe
   }
 }
 
+/** Since Argo CD 3.1, a policy such as {"enabled":false,"prune":true} is off as well. */
+export const dropDisabledPolicy = assignShellVariable(
+  'found',
+  shellCode`echo "$found" | sed 's/^{[^{}]*"enabled":false[^{}]*}//'`,
+)
+
 /**
  * Builds commands that print "paused" and succeed, or else print the obstacles and fail. Obstacles are
  * automatic syncs, a running sync, and a value at one of the `extraObstacleJsonPaths`.
@@ -59,8 +65,6 @@ export function buildArgoPauseCheckCommands(
   // An Application has the field `operation` while a sync is running.
   const obstaclesJsonPath = `jsonpath={.spec.syncPolicy.automated}{.operation}${extraObstacleJsonPaths.join('')}`
   const printObstacles = buildApplicationKubectlCommand(application, 'get', ['--output', obstaclesJsonPath])
-  // Since Argo CD 3.1, a policy such as {"enabled":false,"prune":true} is off as well, so sed removes it.
-  const printWithoutDisabledPolicy = shellCode`echo "$found" | sed 's/^{[^{}]*"enabled":false[^{}]*}//'`
   const applicationSet = findOwningApplicationSet(application)
   const rollingSyncCommands = applicationSet ? buildRollingSyncCheckCommands(applicationSet) : []
   // `shellText` is printed as it is. This text cannot stand in a template string, where JavaScript would
@@ -68,7 +72,7 @@ export function buildArgoPauseCheckCommands(
   const obstaclesOrPaused = { shellText: '"${found:-paused}"' }
   return [
     assignShellVariable('found', printObstacles),
-    assignShellVariable('found', printWithoutDisabledPolicy),
+    dropDisabledPolicy,
     ...rollingSyncCommands,
     shellCode`echo ${obstaclesOrPaused} && test -z "$found"`,
   ]
@@ -169,7 +173,7 @@ function buildDisableAutoSyncCommand(application: InstallerDetails): PrintedComm
 }
 
 /** Builds `kubectl VERB application.argoproj.io/NAME … --namespace NAMESPACE`. */
-function buildApplicationKubectlCommand(
+export function buildApplicationKubectlCommand(
   { name, namespace }: InstallerDetails,
   verb: string,
   ...parts: readonly CommandPart[]

@@ -6,6 +6,7 @@ import {
   buildShellCommand,
   toInputFileArgument,
   matchesProgramCall,
+  type ShellOption,
   type ShellWord,
 } from '../../../text/shell/command.ts'
 import { toYamlFileName } from '../../../tool-names.ts'
@@ -171,11 +172,15 @@ export const buildDeployItYourselfStep = (advice = ''): InstallerStep => ({
  * Builds the command that applies the file with the installer's object, such as a HelmRelease. Use it only if
  * that file is known to be complete.
  */
-export const buildApplyObjectFileCommand = (installer: InstallerDetails): PrintedCommand =>
-  buildShellCommand('kubectl apply', [
-    '--filename',
-    toInputFileArgument(installer.fileName ?? toYamlFileName(installer)),
-  ])
+export const buildApplyObjectFileCommand = (
+  installer: InstallerDetails,
+  ...options: readonly ShellOption[]
+): PrintedCommand =>
+  buildShellCommand(
+    'kubectl apply',
+    ['--filename', toInputFileArgument(installer.fileName ?? toYamlFileName(installer))],
+    ...options,
+  )
 
 /** Lists the values files for the installer's command, in Helm's order. */
 function listValuesFiles({

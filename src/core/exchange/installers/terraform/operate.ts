@@ -16,10 +16,16 @@ import { terraformFileName } from './files.ts'
  * Builds `terraform apply`, which shows its plan and asks for confirmation. A saved plan is not used, because
  * Terraform would apply it without asking.
  */
-function buildApplyCommand({ fileName = '', variableFile }: InstallerDetails): PrintedCommand {
+const buildApplyCommand = (installer: InstallerDetails): PrintedCommand =>
+  buildTerraformCommand('apply', installer)
+
+export function buildTerraformCommand(
+  verb: 'apply' | 'plan',
+  { fileName = '', variableFile }: InstallerDetails,
+): PrintedCommand {
   const options =
     variableFile === undefined ? [] : [['-var-file', toInputFileArgument(variableFile)] as const]
-  const command = buildShellCommand('terraform apply', ...options)
+  const command = buildShellCommand(`terraform ${verb}`, ...options)
   const folder = getFolderPath(fileName)
   // A command has the text to print, and a record of each program that it calls. Both need the option
   // `-chdir`.

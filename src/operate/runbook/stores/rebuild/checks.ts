@@ -4,13 +4,15 @@ import {
   assignShellVariable,
   buildLoopOverWords,
   buildShellAssertion,
+  defineShellFunction,
+  indentCommands,
   shellCode,
 } from '../../../../core/text/shell/compose.ts'
 import { read } from '../../../../core/text/values/tree.ts'
 import type { NamedWorkload, RunbookContext } from '../../runbook-context.ts'
 import { kubectl, kubectlWithoutNamespace } from '../../write.ts'
 import { findBackupCronJob } from '../backup-job.ts'
-import { readFields } from './lock.ts'
+import { readFields, readLock } from './lock.ts'
 
 // What a rebuild of etcd proves before it changes anything. The output of a command goes into a variable
 // first, because a pipe or a test would hide that it has failed.
@@ -18,36 +20,46 @@ import { readFields } from './lock.ts'
 /** A release with deployed etcd. */
 export type EtcdContext = RunbookContext & { readonly deployedEtcd: NamedWorkload }
 
-/** Stops if an extended regular expression does not match `$found`, or with `!`, if it does. */
-function assertFound(negation: '' | '!', pattern: string, reason: string): PrintedCommand {
-  const grep = shellCode`printf '%s\n' "$found" | ${buildShellCommand('grep -E', pattern)} >/dev/null`
-  return buildShellAssertion(negation ? shellCode`! ${grep}` : grep, reason)
-}
+/** Tests whether an extended regular expression matches `$found`. */
+export const testFound = (pattern: string): PrintedCommand =>
+  shellCode`printf '%s\n' "$found" | ${buildShellCommand('grep -E', pattern)} >/dev/null`
+
+/** Stops if the pattern does not match, or with `!`, if it does. */
+export const assertFound = (negation: '' | '!', pattern: string, reason: string): PrintedCommand =>
+  buildShellAssertion(negation ? shellCode`! ${testFound(pattern)}` : testFound(pattern), reason)
 
 /** The chart hashes all values. A plan is shared, so it has only the start of that hash. */
-export function buildCheckValuesCommands(
-  { view }: RunbookContext,
-  printManifests: PrintedCommand,
-  reason: string,
-): readonly PrintedCommand[] {
-  const pattern = `vClusterConfigHash"?: "?${readConfigHash(view.manifests)?.slice(0, 8)}`
-  return [assignShellVariable('found', printManifests), assertFound('', pattern, reason)]
-}
+export const getShortHash = ({ view }: RunbookContext): string =>
+  readConfigHash(view.manifests)?.slice(0, 8) ?? ''
 
-/** For this check and the next, `$found` must have Helm's last revision as JSON. */
-export function buildCheckChartCommand({
-  catalog: { userChart, chartVersion },
-}: RunbookContext): PrintedCommand {
-  const chart = userChart ? `${userChart.name}-${userChart.version}` : `vcluster-${chartVersion}`
-  const pattern = `"chart":"${chart.replaceAll(/[.+]/g, '[$&]')}"`
-  return assertFound('', pattern, `this plan is for the chart ${chart}, but Helm has deployed another.`)
-}
+export const getChartLabel = ({ controlPlane }: RunbookContext): string =>
+  read.scalarAsString(controlPlane.object, ['metadata', 'labels', 'chart'])
 
-export const checkDeployedCommand = assertFound(
-  '',
-  '"status":"deployed"',
-  'the last deployment has not succeeded. Finish it, or roll it back.',
-)
+export const hashField = '{.spec.template.metadata.annotations.vClusterConfigHash}'
+
+/** For `$found` with manifests as YAML. */
+export const testHashInManifests = (context: RunbookContext): PrintedCommand =>
+  testFound(`vClusterConfigHash"?: "?${getShortHash(context)}`)
+
+/** `read_values` sets `$values` to `old`, `new` or `other`, by the hash of the control plane. */
+export function defineReadValues(from: RunbookContext, to: RunbookContext): PrintedCommand {
+  const chart = getChartLabel(from)
+  const cases = [
+    shellCode`${getShortHash(from)}*) values=old ;;`,
+    shellCode`${getShortHash(to)}*) values=new ;;`,
+    shellCode`*) values=other ;;`,
+  ]
+  return defineShellFunction(
+    'read_values',
+    readFields(from, 'found', '{.metadata.labels.chart}'),
+    buildShellAssertion(
+      shellCode`test "$found" = ${chart}`,
+      `this plan is for the chart ${chart}, but another is deployed.`,
+    ),
+    readFields(from, 'found', hashField),
+    shellCode`case "$found" in${indentCommands(cases)}esac`,
+  )
+}
 
 /** Sets `$old_replicas`. */
 export const buildCheckStateCommands = (context: EtcdContext): readonly PrintedCommand[] => [
@@ -57,11 +69,6 @@ export const buildCheckStateCommands = (context: EtcdContext): readonly PrintedC
     '!',
     '"loft[.]sh/paused":"true"|/sleeping-since"|paused=true$',
     'the virtual cluster or its Deployment is paused or asleep. Resume it first.',
-  ),
-  assertFound(
-    '!',
-    '[.]fluxcd[.]io/name"|argocd[.]argoproj[.]io/(instance|tracking-id)"',
-    'Flux or Argo CD manages this release, and would deploy during the rebuild.',
   ),
   readFields(context, 'old_replicas', '{.spec.replicas}'),
   readFields(context, 'ready', '{.status.readyReplicas}'),
@@ -80,12 +87,15 @@ const assertRight = (check: PrintedCommand) =>
   buildShellAssertion(check, 'you lack this right.', shellCode`echo "$right" >&2`)
 
 /** The rights that are first used during the outage. The checks themselves prove the others. */
-export function buildCheckRightsCommands(context: RunbookContext): readonly PrintedCommand[] {
+export function buildCheckRightsCommands(
+  context: RunbookContext,
+  rightsOfInstaller: Readonly<Record<string, string>>,
+): readonly PrintedCommand[] {
   const verbsByResource = {
     statefulsets: 'create delete patch watch',
     persistentvolumeclaims: 'delete watch',
     pods: 'create delete watch',
-    secrets: 'create update',
+    ...rightsOfInstaller,
     ...(findBackupCronJob(context) && { cronjobs: 'patch' }),
   }
   const rights = Object.entries(verbsByResource).flatMap(([resource, verbs]) =>
@@ -109,7 +119,7 @@ export function buildCheckRightsCommands(context: RunbookContext): readonly Prin
 
 /** Without its class, a new claim stays Pending. */
 export function buildCheckClassCommands(context: EtcdContext): readonly PrintedCommand[] {
-  const className = read.scalarAsString(context.deployedEtcd.claimTemplates[0], ['spec', 'storageClassName'])
+  const className = readClassName(context)
   if (className !== '') return [kubectlWithoutNamespace(context, 'get', 'storageclass', className)]
   const output = 'jsonpath={.items[*].metadata.annotations}'
   return [
@@ -120,3 +130,23 @@ export function buildCheckClassCommands(context: EtcdContext): readonly PrintedC
     assertFound('', 'is-default-class":"true"', 'the host cluster has no default storage class.'),
   ]
 }
+
+/**
+ * For the blocks that deploy after a script. If that has not finished, they would give etcd other members or
+ * another class, and break it.
+ */
+export function buildCheckScriptFinishedCommands(context: EtcdContext): readonly PrintedCommand[] {
+  const { deployedEtcd: etcd } = context
+  const fields = '{.spec.replicas},{.spec.volumeClaimTemplates[0].spec.storageClassName}'
+  return [
+    readLock(context),
+    readFields(context, 'found', fields, etcd.kindAndName),
+    buildShellAssertion(
+      shellCode`test "$lock$found" = ${`,${etcd.replicas},${readClassName(context)}`}`,
+      'the script has not finished, or etcd has other members or another class than these values. Do not deploy them.',
+    ),
+  ]
+}
+
+const readClassName = ({ deployedEtcd }: EtcdContext): string =>
+  read.scalarAsString(deployedEtcd.claimTemplates[0], ['spec', 'storageClassName'])

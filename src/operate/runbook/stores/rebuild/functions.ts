@@ -1,7 +1,5 @@
-import { getWorkFilePath } from '../../../../core/text/shell/backup-files.ts'
 import {
   type PrintedCommand,
-  redirectToFile,
   type ShellOption,
   wordWithShellVariables,
 } from '../../../../core/text/shell/command.ts'
@@ -10,13 +8,12 @@ import {
   buildLoopOverVariable,
   buildRetryLoop,
   buildShellAssertion,
-  chainCommands,
+  indentCommands,
   defineShellFunction,
   shellCode,
 } from '../../../../core/text/shell/compose.ts'
-import { buildReleaseHelmCommand, kubectl, kubectlWithoutNamespace } from '../../write.ts'
+import { kubectl, kubectlWithoutNamespace } from '../../write.ts'
 import { findBackupCronJob } from '../backup-job.ts'
-import { etcdctl, getDeployedEtcdAccess } from '../etcd-access.ts'
 import {
   buildScaleWorkloadCommand,
   buildWaitForNoPodsCommand,
@@ -35,27 +32,11 @@ const oldEtcdLabel = 'vcluster-wizard/old-etcd'
 export const volume = wordWithShellVariables('$volume')
 export const checkLock = shellCode`check_lock`
 
-/** Runs etcdctl in the pod `$member`. The first call, before the lock, shows whether its image has that. */
-export function askMember(context: EtcdContext, verb: string, ...args: readonly (string | ShellOption)[]) {
-  const access = getDeployedEtcdAccess(context, context.deployedEtcd)
-  return etcdctl(
-    { ...access, memberPodRef: wordWithShellVariables('pod/$member'), mayLackEtcdctl: false },
-    verb,
-    ...args,
-  )
-}
-
-/** Prints each key that does not expire, with the revision of its last change. */
-const listKeysProgram = String.raw`$1 == "\"Key\"" { key = $0 } $1 == "\"ModRevision\"" { revision = $3 } $1 == "\"Lease\"" && $3 == 0 { print key, revision }`
+export const runIf = (test: PrintedCommand, ...commands: readonly PrintedCommand[]): PrintedCommand =>
+  shellCode`if ${test}; then${indentCommands(commands)}fi`
 
 export function defineSharedFunctions(context: EtcdContext): readonly PrintedCommand[] {
   const { deployedEtcd: etcd } = context
-  const options: ShellOption[] = [
-    ['--prefix'],
-    ['--keys-only'],
-    ['--write-out', 'fields'],
-    ['--command-timeout', '2m'],
-  ]
   const listClaims = kubectl(context, 'get', 'pvc', [
     '--output',
     String.raw`jsonpath={range .items[*]}{.metadata.name}={.spec.volumeName}{"\n"}{end}`,
@@ -69,25 +50,6 @@ export function defineSharedFunctions(context: EtcdContext): readonly PrintedCom
     assignShellVariable('run', wordWithShellVariables('$(date +%s)-${work##*.}')),
     defineShellFunction('check_lock', ...lock.buildCheckLockCommands(context)),
     defineShellFunction('load_variables', ...lock.buildLoadVariablesCommands(context)),
-    defineShellFunction(
-      'read_release',
-      assignShellVariable(
-        'found',
-        buildReleaseHelmCommand(context, 'history', ['--max', '1'], ['--output', 'json']),
-      ),
-      shellCode`revision=$(printf '%s\n' "$found" | sed 's/^[^0-9]*\([0-9]*\).*/\1/')`,
-    ),
-    // The calls are chained, because `set -e` has no effect in a condition. The count ends a complete list.
-    defineShellFunction(
-      'read_member',
-      chainCommands(
-        shellCode`${askMember(context, 'get', '/', ...options)} ${redirectToFile(getWorkFilePath('keys'))}`,
-        shellCode`grep -q '^"Count"' "$work/keys"`,
-        shellCode`awk ${listKeysProgram} "$work/keys" > "$work/list"`,
-        shellCode`grep -q /namespaces/kube-system "$work/list"`,
-        shellCode`fingerprint=$(cksum < "$work/list")`,
-      ),
-    ),
     defineShellFunction(
       'stop_control_plane',
       checkLock,
@@ -154,7 +116,7 @@ export function waitForOldVolumes(context: EtcdContext, comparison: '=' | '!='):
 }
 
 /** The backup job would store the empty etcd, and delete a good backup for it. */
-export function buildSuspendCommands(context: EtcdContext, value: string): readonly PrintedCommand[] {
+function buildSuspendCommands(context: EtcdContext, value: string): readonly PrintedCommand[] {
   const job = findBackupCronJob(context)
   const patch = { shellText: `'{"spec":{"suspend":'${value}'}}'` }
   return job ? [kubectl(context, 'patch', `cronjob/${job.name}`, ['--patch', patch])] : []
@@ -190,4 +152,20 @@ export const buildRenameClaimCommands = (context: EtcdContext, prefix: '' | 'out
 export const selectOldVolumes = (context: EtcdContext): ShellOption => [
   '--selector',
   `${oldEtcdLabel}=${getClusterWideName(context)}`,
+]
+
+/** All else comes before the unlock, because no run can follow that. */
+export const buildUnlockCommands = (context: EtcdContext): readonly PrintedCommand[] => [
+  checkLock,
+  ...lock.buildCheckNoDeploymentCommands(context),
+  assignShellVariable(
+    'volumes',
+    kubectlWithoutNamespace(context, 'get', 'pv', selectOldVolumes(context), [
+      '--output',
+      'jsonpath={.items[?(@.status.phase=="Released")].metadata.name}',
+    ]),
+  ),
+  buildLoopOverVariable('volume', 'volumes', ...buildRenameClaimCommands(context, 'outdated-')),
+  ...buildSuspendCommands(context, '"${was_suspended:-false}"'),
+  lock.buildUnlockCommand(context),
 ]

@@ -31,7 +31,7 @@ const runLabel = 'vcluster-wizard/rebuild'
  * the name of a file without its folder, because the next run may have another home.
  */
 const savedVariables = [
-  'old_revision',
+  'old_etcd_version',
   'old_replicas',
   'was_suspended',
   'old_volumes',
@@ -47,6 +47,7 @@ const statePath = toPointer('annotations', stateAnnotation)
 const toOperation = (op: 'add' | 'test', path: string, value: Json): JsonObject => ({ op, path, value })
 const saveVariables = toOperation('add', statePath, savedVariables.map((name) => `$${name}`).join())
 const claimLock = [toOperation('add', runPath, '$run'), toOperation('add', markPath, 'true')]
+const testGeneration = toOperation('test', '/metadata/generation', '#$generation')
 const testLock = (run: string) => [toOperation('test', runPath, run), toOperation('test', gatesPath, gates)]
 
 /** In the operations, `$name` is a shell variable as a string, and `#$name` one as a number. */
@@ -72,7 +73,8 @@ export const readFields = (
 ): PrintedCommand =>
   assignShellVariable(variable, kubectl(context, 'get', object, ['--output', `jsonpath=${jsonPath}`]))
 
-const readLock = (context: RunbookContext): PrintedCommand =>
+/** Sets `$lock` to the ID of the run and the gates. Without either, it is a comma. */
+export const readLock = (context: RunbookContext): PrintedCommand =>
   readFields(context, 'lock', `{.metadata.labels.${runLabel}},${gateNames}`)
 
 const testLockOf = (run: string): PrintedCommand =>
@@ -120,12 +122,19 @@ export const buildTryGateCommands = (context: RunbookContext): readonly PrintedC
 
 /** Fails if a deployment or another run has changed the control plane since `$generation` was read. */
 export const buildLockCommand = (context: RunbookContext): PrintedCommand =>
-  buildPatch(context, [
-    toOperation('test', '/metadata/generation', '#$generation'),
-    toOperation('add', gatesPath, gates),
-    ...claimLock,
-    saveVariables,
-  ])
+  buildPatch(context, [testGeneration, toOperation('add', gatesPath, gates), ...claimLock, saveVariables])
+
+/** Every deployment raises the generation, because it resets the replicas of the stopped control plane. */
+export const buildNoteGenerationCommand = (context: RunbookContext): PrintedCommand =>
+  readFields(context, 'generation', '{.metadata.generation}')
+
+export const buildCheckNoDeploymentCommands = (context: RunbookContext): readonly PrintedCommand[] => [
+  readFields(context, 'found', '{.metadata.generation},{.spec.replicas}'),
+  buildShellAssertion(
+    shellCode`test "$found" = "$generation,0"`,
+    'something else has deployed meanwhile. Run the block again.',
+  ),
+]
 
 export const buildTakeOverCommand = (context: RunbookContext): PrintedCommand =>
   buildPatch(context, [...testLock('$last_run'), ...claimLock])
@@ -134,9 +143,10 @@ export const buildRecordSnapshotCommand = (context: RunbookContext): PrintedComm
   buildPatch(context, [...testLock('$run'), saveVariables])
 
 /** One patch does it all, so that no error leaves the control plane stopped without a lock. */
-export const buildUnlockCommand = (context: RunbookContext, replicas: number | '#$old_replicas') =>
+export const buildUnlockCommand = (context: RunbookContext): PrintedCommand =>
   buildPatch(context, [
     ...testLock('$run'),
-    toOperation('add', '/spec/replicas', replicas),
+    testGeneration,
+    toOperation('add', '/spec/replicas', '#$old_replicas'),
     ...[gatesPath, runPath, markPath, statePath].map((path) => ({ op: 'remove', path })),
   ])

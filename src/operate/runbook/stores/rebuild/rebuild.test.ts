@@ -1,58 +1,26 @@
 import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { readConfigHash } from '../../../../core/chart/render/chart.ts'
 import type { Texts } from '../../../../core/text/shell/scratch-machine.setup.ts'
-import { planEtcdRebuild } from '../../../plan/etcd-rebuild.ts'
-import { blocksOfStep, inputBetween } from '../../../plan/plan-between.fixture.ts'
-import { commandsIn, withBackupJob } from '../stand-ins.fixture.ts'
-import { createHost } from './host.setup.ts'
+import {
+  failAt,
+  failAtEmptyEtcd,
+  listChanges,
+  locked,
+  onOldVolumes,
+  printRebuild,
+  rebuilt,
+} from './printed.setup.ts'
 
-async function printScripts(storageClass: string) {
-  const buildValues = (replicas: number) => {
-    const statefulSet = { highAvailability: { replicas }, persistence: { volumeClaim: { storageClass } } }
-    return withBackupJob(
-      {},
-      { controlPlane: { backingStore: { etcd: { deploy: { enabled: true, statefulSet } } } } },
-    )
-  }
-  const release = { name: 'shop', namespace: 'team', isUpgrade: true }
-  const input = await inputBetween(['0.36', buildValues(2)], ['0.36', buildValues(3)], 'helm', release)
-  const plan = planEtcdRebuild(input)
-  if (!plan?.isPossible) throw new Error(JSON.stringify(plan))
-  const [rebuild = '', wayBack = ''] = ['rebuild-etcd', 'roll-back'].map((id) =>
-    commandsIn(blocksOfStep(plan, id)).at(-1),
-  )
-  const running = {
-    chart: `vcluster-${input.runningRelease.catalog.chartVersion}`,
-    'hash.old': readConfigHash(input.runningRelease.manifests) ?? '',
-    'hash.new': readConfigHash(input.newRelease.manifests) ?? '',
-  }
-  return { rebuild, wayBack, startHost: (state: Texts = {}) => createHost({ ...running, ...state }) }
-}
-
-const { rebuild, wayBack, startHost } = await printScripts('ssd')
-const unlocked = { faults: '', run: '', gate: '', replicas: '1', suspend: 'false' }
-const rebuilt = {
-  ...unlocked,
-  values: 'new',
-  members: '3',
-  'policy.tenant': 'Retain',
-  'prefix.old-1': 'outdated-',
-}
-const onOldVolumes = { ...unlocked, values: 'old', members: '2', 'claim.data-shop-etcd-1': 'old-1' }
-const locked = { faults: '', gate: 'vcluster-wizard/restoring' }
-const failAt = (WHEN: string) => ({ WHEN, THEN: 'exit 1' })
-const listChanges = (calls: readonly string[]) =>
-  calls.filter((call) =>
-    /^(?:kubectl (?:patch|delete|scale|run|cp)|helm (?:upgrade|rollback)) (?!.*--dry-run)/s.test(call),
-  )
+const { rebuild, wayBack, startHost } = await printRebuild()
 
 test.for(['/bin/sh', '/bin/bash', '/bin/zsh'])(
-  'in %s, etcd is rebuilt once, and not taken back',
+  'in %s with noclobber, the way back works, and then etcd is rebuilt once',
   (shell, { skip }) => {
     skip(!existsSync(shell), `${shell} is not installed`)
     const { run, readState } = startHost()
-    expect([run(rebuild, {}, shell).out, readState()]).toMatchObject([
+    run(`set -C\n${rebuild}`, failAtEmptyEtcd, shell)
+    expect([run(`set -C\n${wayBack}`, {}, shell).ok, readState()]).toMatchObject([true, onOldVolumes])
+    expect([run(`set -C\n${rebuild}`, {}, shell).out, readState()]).toMatchObject([
       expect.stringContaining('Done'),
       rebuilt,
     ])
@@ -64,16 +32,27 @@ test.for(['/bin/sh', '/bin/bash', '/bin/zsh'])(
 )
 
 test.each<[string, Texts, Texts?]>([
-  ['Helm has deployed another', { chart: 'vcluster-0.35.0' }],
-  ['Helm has other values', { 'hash.old': 'other' }],
-  ['has other values than this plan was made for', { 'hash.new': 'other' }],
+  ['another is deployed', { chart: 'vcluster-0.35.0' }],
+  ['other values than this plan starts from', { 'hash.old': 'other' }],
+  ['Deploy the old ones first', { values: 'new' }],
+  ['has other values than this plan was made for', { file: 'old' }],
+  ['> patched\nStopped: etcd differs', { etcd: 'patched' }],
+  ['etcd differs', {}, { WHEN: 'replace*', THEN: 'real rm host/happened; exit 1' }],
+  ['has no field manager', { managers: '' }],
+  ['Apply,other\nStopped: etcd', { managers: 'Update,helm\nApply,other\n' }],
+  ['etcd 3.7', { version: '3.7.1' }],
+  ['frees too little of this quota', { 'over-quota': 'etcd-way-back', quota: '1' }],
+  ['frees too little of this quota', { 'over-quota': 'etcd-new', quota: '0' }],
+  ['frees too little of this quota', { 'over-quota': '"replicas":2', quota: '0' }],
   ['has not succeeded', { status: 'failed' }],
   ['a restore has not finished', { marks: '"vcluster-wizard/restoring":"true"' }],
   ['paused or asleep', { marks: '"loft.sh/paused":"true"' }],
   ['paused or asleep', { marks: '"sleepmode.loft.sh/sleeping-since":"1"' }],
   ['paused or asleep', { paused: 'true' }],
-  ['Flux or Argo CD', { marks: '"helm.toolkit.fluxcd.io/name":"shop"' }],
-  ['Flux or Argo CD', { marks: '"argocd.argoproj.io/tracking-id":"shop"' }],
+  ['Flux manages', { marks: '"helm.toolkit.fluxcd.io/name":"shop"' }],
+  ['Argo CD manages', { marks: '"argocd.argoproj.io/tracking-id":"shop"' }],
+  ['Argo CD manages', { managers: 'Update,argocd-controller' }],
+  ['Terraform manages', { managers: 'Update,terraform-provider-helm_v3.1.2_x5' }],
   ['not all pods of the control plane', { ready: '' }],
   ['not all members', { 'ready-members': '1' }],
   ['split into several clusters', { alone: '1' }],
@@ -101,20 +80,23 @@ test.each<[string, Texts, Texts?]>([
 })
 
 test('without a class in the values, the host needs a default one', async () => {
-  const scripts = await printScripts('')
+  const scripts = await printRebuild({}, {}, '')
   expect(scripts.startHost().run(scripts.rebuild).err).toContain('no default storage class')
 })
 
-test('harmless annotations, an evicted pod and a suspended job are left as they are', () => {
+test('harmless annotations, warnings, a full quota, an evicted pod and a suspended job are no obstacles', () => {
   const { run, readState } = startHost({
     marks: '"argocd.argoproj.io/sync-wave":"1"',
+    warns: 'yes',
+    'over-quota': 'etcd-way-back',
+    quota: '2',
     evicted: 'yes',
     suspend: 'true',
   })
   expect([run(rebuild).ok, readState()]).toMatchObject([true, { ...rebuilt, suspend: 'true' }])
 })
 
-test.each(['scale deployment/*', 'delete pvc/*-1*', 'upgrade*history*', 'cp *-1/*', 'patch*"remove"*'])(
+test.each(['scale deployment/*', 'delete pvc/*-1*', 'apply*', 'cp *-1/*', 'patch*"remove"*'])(
   'after a failure of "%s", the rebuild can be repeated, or taken back',
   (call) => {
     for (const [script, result] of [
@@ -146,7 +128,7 @@ test('a claim that gets its volume during the removal is retained too', () => {
 })
 
 test.each([
-  ['get pv old-1*phase*', 'helm upgrade'],
+  ['get pv old-1*phase*', 'kubectl apply'],
   ['patch*.db*', 'kubectl delete'],
   ['get pvc --output*', 'kubectl delete'],
   ['delete pvc/*-0*', 'kubectl delete pvc/data-shop-etcd-1'],
@@ -176,12 +158,10 @@ test('a run that is taken over after its last copy does not start etcd', () => {
 
 test.each([
   ['get pv old-1*phase*', 'kubectl patch pv old-0 .*claimRef'],
-  ['patch pv old-1*uid*', 'helm rollback'],
+  ['patch pv old-1*uid*', 'kubectl apply'],
 ])('a way back that is taken over at "%s" stops before "%s"', (WHEN, forbiddenCall) => {
   const { run } = startHost()
-  run(rebuild, {
-    FAILING: 'kubectl scale statefulset/shop-etcd --replicas=0 --namespace=team --context=CONTEXT',
-  })
+  run(rebuild, failAtEmptyEtcd)
   const THEN = 'case $(get members) in "") put run other ;; *) real rm host/happened ;; esac'
   const { err, calls } = run(wayBack, { WHEN, THEN })
   expect([err, calls.filter((call) => new RegExp(`^${forbiddenCall}`).test(call))]).toEqual([
@@ -209,10 +189,28 @@ test('a run does not take over from one that began after its checks', () => {
   expect(readState()).toMatchObject({ run: 'other', members: '2' })
 })
 
-test('the unlock itself fails if another run has just taken over', () => {
+test.each([
+  ['another run has just taken over', 'put run other'],
+  ['something has just deployed', 'deploy new 3'],
+])('the unlock itself fails if %s', (_, THEN) => {
   const { run, readState } = startHost()
-  run(rebuild, { WHEN: 'patch*"remove"*', THEN: 'put run other' })
-  expect(readState()).toMatchObject({ ...locked, replicas: '0' })
+  run(rebuild, { WHEN: 'patch*"remove"*', THEN })
+  expect(readState()).toMatchObject(locked)
+})
+
+test.each([
+  ['old 2', 'scale deployment/*'],
+  ['new 3', 'cp *'],
+])('the rebuild can be repeated after a deployment of the values and members %s', (deployed, WHEN) => {
+  const { run, readState } = startHost()
+  run(rebuild, { WHEN, THEN: `deploy ${deployed}; exit 1` })
+  expect([run(rebuild).ok, readState()]).toMatchObject([true, rebuilt])
+})
+
+test('after a deployment of other values, a second run deletes nothing', () => {
+  const { run } = startHost()
+  run(rebuild, { WHEN: 'cp *', THEN: 'put values other; exit 1' })
+  expect(listChanges(run(rebuild).calls)).toEqual([])
 })
 
 test.each([
@@ -220,7 +218,14 @@ test.each([
   ['a backup job is running', 'scale deployment/*', 'put active job'],
   ['other data than the old etcd', 'exec*endpoint health*', 'put "data.$(volume_of 2)" other'],
   ['split into several clusters', 'exec*endpoint health*', 'put alone 2'],
-  ['something else has deployed', 'exec*endpoint health*', 'deploy old 2'],
+  ['something else has deployed', 'exec*endpoint health*', 'deploy new 3; put replicas 0'],
+  [
+    'something else has deployed',
+    'get deployment/shop*generation*',
+    'case $(get gate) in "") real rm host/happened ;; *) deploy old 2 ;; esac',
+  ],
+  ['something has changed the new etcd', 'exec*endpoint health*', 'put etcd patched'],
+  ['other values than the old or the new ones', 'scale deployment/*', 'put values other'],
   ['final snapshot is missing', 'patch*.db*', 'real rm "$HOME"/*/shop-*.db'],
 ])('the control plane stays locked: %s', (reason, WHEN, THEN) => {
   const { run, readState } = startHost()
@@ -230,42 +235,59 @@ test.each([
   ])
 })
 
-test.each([
-  ['after a deployment before the snapshot', 'scale deployment/*', 'deploy new 3'],
-  ['with a member that stays down', 'cp *', 'put down 0'],
-])('the way back works %s', (_, WHEN, THEN) => {
+test('the way back works with a member that stays down', () => {
   const { run, readState } = startHost({ suspend: 'true' })
-  run(rebuild, { WHEN, THEN: `${THEN}; exit 1` })
+  run(rebuild, { WHEN: 'cp *', THEN: 'put down 0; exit 1' })
   expect([run(wayBack).ok, readState()]).toMatchObject([true, { ...onOldVolumes, suspend: 'true' }])
 })
 
 test.each([
-  ['an old volume is gone', "put phase.old-1 ''"],
-  ["Helm's old revision is gone", 'put pruned yes'],
-])('the way back deletes nothing if %s', (_, THEN) => {
+  ['an old volume is gone', 'cp *', "put phase.old-1 ''", false],
+  ['etcd is untouched', 'scale deployment/*', ':', true],
+])('the way back deletes nothing if %s', (_, WHEN, THEN, isDone) => {
   const { run } = startHost()
-  run(rebuild, { WHEN: 'cp *', THEN: `${THEN}; exit 1` })
+  run(rebuild, { WHEN, THEN: `${THEN}; exit 1` })
   const { ok, calls } = run(wayBack)
-  expect([ok, calls.filter((call) => call.startsWith('kubectl delete'))]).toEqual([false, []])
+  expect([ok, calls.filter((call) => call.startsWith('kubectl delete'))]).toEqual([isDone, []])
 })
+
+test('after a deployment of the new values, the way back restores etcd, and asks for the old ones', () => {
+  const { run, readState } = startHost()
+  run(rebuild, { WHEN: 'scale deployment/*', THEN: 'put suspend true; deploy new 3; exit 1' })
+  expect([run(wayBack).err, readState()]).toMatchObject([
+    expect.stringContaining('Deploy the old ones'),
+    { ...locked, members: '2' },
+  ])
+  const { ok } = run(wayBack, { WHEN: 'get service/*', THEN: 'deploy old 2' })
+  expect([ok, readState()]).toMatchObject([true, onOldVolumes])
+})
+
+test.each(['stale', 'empty'])(
+  'if an old volume is %s, the way back says how to restore the final snapshot',
+  (data) => {
+    const { run, readState } = startHost()
+    run(rebuild, { WHEN: 'cp *', THEN: `put data.old-1 ${data}; exit 1` })
+    const { err } = run(wayBack, { RESTORE_SNAPSHOT: 'shop-of-an-earlier-rebuild.db' })
+    expect([err, readState()]).toMatchObject([expect.stringContaining('stays locked'), locked])
+    const advisedLine = /^RESTORE_SNAPSHOT=.*/m.exec(err)?.[0]
+    expect([run(`${advisedLine}\n${wayBack}`).ok, readState()]).toMatchObject([true, onOldVolumes])
+  },
+)
 
 test.each([
   ['a claim gets a new volume', 'put phase.old-1 Released'],
   ['no member answers', 'put cut yes'],
+  ['something deploys meanwhile', 'put generation 99'],
 ])('the way back does not unlock if %s', { timeout: 30_000 }, (_, THEN) => {
   const { run, readState } = startHost()
-  run(rebuild, {
-    FAILING: 'kubectl scale statefulset/shop-etcd --replicas=0 --namespace=team --context=CONTEXT',
-  })
-  expect([run(wayBack, { WHEN: 'rollback*', THEN }).ok, readState()['gate']]).toEqual([false, locked.gate])
+  run(rebuild, failAtEmptyEtcd)
+  expect([run(wayBack, { WHEN: 'apply*', THEN }).ok, readState()['gate']]).toEqual([false, locked.gate])
 })
 
 test('after half of the way back, the new claims do not get the reserved volumes', () => {
   const { run, readState } = startHost()
-  run(rebuild, {
-    FAILING: 'kubectl scale statefulset/shop-etcd --replicas=0 --namespace=team --context=CONTEXT',
-  })
-  run(wayBack, failAt('rollback*'))
+  run(rebuild, failAtEmptyEtcd)
+  run(wayBack, failAt('apply*'))
   expect(run(rebuild).err).toContain('Finish the way back first')
   expect([run(wayBack).ok, readState()]).toMatchObject([true, onOldVolumes])
 })

@@ -1,0 +1,109 @@
+import type { InstallerDetails } from '../../../../core/config.ts'
+import { buildArgoCommand } from '../../../../core/exchange/installers/argo-cd/application.ts'
+import { canApplyFile } from '../../../../core/exchange/installers/argo-cd/operate.ts'
+import {
+  buildApplicationKubectlCommand,
+  buildArgoPauseCheckCommands,
+  dropDisabledPolicy,
+} from '../../../../core/exchange/installers/argo-cd/pause.ts'
+import { buildApplyObjectFileCommand } from '../../../../core/exchange/installers/shared/operations.ts'
+import { buildShellCommand, type PrintedCommand } from '../../../../core/text/shell/command.ts'
+import {
+  assignShellVariable,
+  buildShellAssertion,
+  chainCommands,
+  shellCode,
+} from '../../../../core/text/shell/compose.ts'
+import { addArgoContext } from '../../host-guard.ts'
+import type { RunbookContext } from '../../runbook-context.ts'
+import { dryRunOption } from '../dry-run/dry-run.ts'
+import { assertFound, type EtcdContext, getChartLabel, testFound, testHashInManifests } from './checks.ts'
+import { readFields } from './lock.ts'
+
+// What a rebuild of etcd asks of Argo CD. That stays paused from before the lock until it renders the values
+// with which etcd runs.
+
+const toPattern = (text: string): string => text.replaceAll(/[.+]/g, '[$&]')
+
+export const buildCheckPauseCommand = (application: InstallerDetails): PrintedCommand =>
+  buildShellAssertion(
+    addArgoContext(chainCommands(...buildArgoPauseCheckCommands(application))),
+    'Argo CD is not paused, or still syncs. Pause it as the plan says, and run the block again.',
+  )
+
+export function buildCheckApplicationCommands(
+  context: EtcdContext,
+  application: InstallerDetails,
+): readonly PrintedCommand[] {
+  const printSyncOptions = buildApplicationKubectlCommand(application, 'get', [
+    '--output',
+    'jsonpath={.spec.syncPolicy.syncOptions}',
+  ])
+  const annotationField = String.raw`{.metadata.annotations.argocd\.argoproj\.io/sync-options}`
+  const trackingFields = [
+    String.raw`annotations.argocd\.argoproj\.io/tracking-id`,
+    String.raw`labels.argocd\.argoproj\.io/instance`,
+    String.raw`labels.app\.kubernetes\.io/instance`,
+  ]
+  return [
+    // An Application of this name may install another virtual cluster. The first field that is set counts.
+    readFields(context, 'found', trackingFields.map((field) => `{.metadata.${field}}:`).join('')),
+    assertFound(
+      '',
+      `^:*(${toPattern(application.namespace)}_)?${toPattern(application.name)}:`,
+      `the Application ${application.name} does not manage this release. Plan again with the file of the one that does.`,
+    ),
+    assignShellVariable('options', addArgoContext(printSyncOptions)),
+    readFields(context, 'found', annotationField),
+    shellCode`found="$found $options"`,
+    assertFound(
+      '!',
+      '(Replace|Force)=true',
+      'with the sync option Replace=true or Force=true, a sync could remove the gate. Remove that option first.',
+    ),
+  ]
+}
+
+/** With automatic syncs, the file would resume Argo CD before anybody has seen what it renders. */
+export function buildCheckFileCommands(application: InstallerDetails): readonly PrintedCommand[] {
+  if (!canApplyFile(application) || application.owners !== undefined) return []
+  const dryRun = buildApplyObjectFileCommand(application, dryRunOption, [
+    '--output',
+    'jsonpath={..syncPolicy.automated}',
+  ])
+  return [
+    assignShellVariable('found', addArgoContext(dryRun)),
+    dropDisabledPolicy,
+    buildShellAssertion(
+      shellCode`test -z "$found"`,
+      'the file of the Application has automatic syncs. Remove spec.syncPolicy.automated from it until the last step.',
+    ),
+  ]
+}
+
+/**
+ * Fails unless Argo CD renders the chart and values of a state. Without the refresh, its manifests may be
+ * stale. "Synced" would prove nothing: with ServerSideApply, etcd can be OutOfSync from the start.
+ */
+export function buildCheckRenderingCommands(
+  context: RunbookContext,
+  application: InstallerDetails,
+  state: 'old' | 'new',
+): readonly PrintedCommand[] {
+  const reason = `Argo CD does not render the ${state} values with the running chart. Do not sync, and keep it paused: that may break etcd.`
+  // This command has no option for the namespace.
+  const name =
+    application.namespace === 'argocd' ? application.name : `${application.namespace}/${application.name}`
+  return [
+    shellCode`${buildArgoCommand(application, 'get', ['--refresh'])} >/dev/null`,
+    assignShellVariable('found', buildShellCommand('argocd app manifests', name)),
+    buildShellAssertion(
+      chainCommands(
+        testHashInManifests(context),
+        testFound(`chart: "?${toPattern(getChartLabel(context))}"?$`),
+      ),
+      reason,
+    ),
+    shellCode`echo ${`Argo CD renders the ${state} values.`}`,
+  ]
+}
