@@ -3,7 +3,7 @@ import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
 import type { Config } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { type EtcdRebuild, planEtcdRebuild } from '../../operate/plan/plan.ts'
-import { listEditInstructions } from '../../repositories/edit/describe-edits.ts'
+import { listValueInstructions } from '../../repositories/edit/describe-edits.ts'
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Prose } from '../../ui/Prose.tsx'
@@ -77,7 +77,7 @@ function planRebuild({ analysis, config, fileChange }: EtcdRebuildFoldProps): Et
     input.installer.tool === 'helm' ? null : fileChange?.clusterPlans[0]?.planInput.installer
   const installer = installerInFiles ?? input.installer
   const text = t`The rebuild deploys this file, which has all values, including any passwords. Save it in the directory in which you run the commands.`
-  const editInstructions = listEditInstructions({ from: input.runningRelease, to: input.newRelease }, input)
+  const editInstructions = listValueInstructions(input.runningRelease.overrides, input.newRelease.overrides)
   return planEtcdRebuild(
     {
       ...input,

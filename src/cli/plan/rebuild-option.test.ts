@@ -196,6 +196,12 @@ test('the file that a rebuild saves has the new members, and that of an upgrade 
   expect((await run('--only-values=0.36')).out).toContain('replicas: 4')
 })
 
+test('Terraform is told to put into its files what only --set has', async () => {
+  const set = '--set=controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas=3'
+  const { run } = await plan(four, four, set, '--installer=terraform')
+  expect((await run('--rebuild-etcd')).out).toMatch(/Make these changes in your files:\n.*replicas to 3/)
+})
+
 const flawedValues = etcd({ ...members(4), ...claim({ storageClass: 'st1' }) })
 
 test.each([

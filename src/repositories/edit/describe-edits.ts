@@ -5,6 +5,7 @@ import {
   isSameJson,
   formatPath,
   getAtPath,
+  type JsonObject,
   type Path,
   type PathChange,
   setAtPath,
@@ -225,14 +226,14 @@ export function planManualUpgrade(input: PlanInput): Plan {
   for (const upgrade of upgrades) {
     // A `UpgradePatch` tells the plan how the files change. Here there is no patch file to name, so the
     // plan shows the instructions instead of `git apply`.
-    const instructionsOnly = { name: null, files: [], instructions: listEditInstructions(upgrade, input) }
+    const instructionsOnly = { name: null, files: [], instructions: listUpgradeInstructions(upgrade, input) }
     patchesByUpgradeId.set(upgrade.id, instructionsOnly)
   }
   return buildPlan({ ...input, patchesByUpgradeId })
 }
 
-export function listEditInstructions(
-  { from, to }: Pick<Plan['upgrades'][number], 'from' | 'to'>,
+function listUpgradeInstructions(
+  { from, to }: Plan['upgrades'][number],
   input: PlanInput,
 ): readonly string[] {
   const instructions: string[] = []
@@ -241,8 +242,11 @@ export function listEditInstructions(
     instructions.push(describeVersionChange(input, t`your file`, newVersion))
   }
   const pathPrefix = toPathPrefix(input.installer.wrapper)
-  for (const change of diffValues(from.overrides, to.overrides)) {
-    instructions.push(describeChange(change, pathPrefix))
-  }
-  return instructions
+  return [...instructions, ...listValueInstructions(from.overrides, to.overrides, pathPrefix)]
 }
+
+export const listValueInstructions = (
+  before: JsonObject,
+  after: JsonObject,
+  pathPrefix: Path = [],
+): readonly string[] => diffValues(before, after).map((change) => describeChange(change, pathPrefix))

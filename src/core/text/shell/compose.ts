@@ -186,10 +186,17 @@ export function prependShellCheck(check: PrintedCommand, script: PrintedCommand)
 }
 
 /** Builds a loop for a fail-fast subshell that repeats a command until it succeeds, for 10 minutes. */
-export function buildRetryLoop(condition: PrintedCommand, { pauseSeconds = 10 } = {}): PrintedCommand {
+export function buildRetryLoop(
+  condition: PrintedCommand,
+  {
+    pauseSeconds = 10,
+    timeoutCommands = [],
+  }: { pauseSeconds?: number; timeoutCommands?: readonly PrintedCommand[] } = {},
+): PrintedCommand {
   const stopAfterLastTry = buildShellAssertion(
     shellCode`test $((tries += 1)) -lt ${String(600 / pauseSeconds)}`,
     'no result after 10 minutes.',
+    ...timeoutCommands,
   )
   const loopBody = indentCommands([stopAfterLastTry, shellCode`sleep ${String(pauseSeconds)}`])
   return joinCommandLines(shellCode`tries=0`, shellCode`until ${condition}; do${loopBody}done`)

@@ -9,14 +9,9 @@ import { buildShellAssertion, chainCommands, shellCode } from '../../../core/tex
 import { addArgoContext, addContextGuard, buildKubeContextPrompt } from '../../runbook/host-guard.ts'
 import { buildWaitForRolloutCommand } from '../../runbook/stores/procedure.ts'
 import { buildCheckFileCommands, buildCheckRenderingCommands } from '../../runbook/stores/rebuild/argo-cd.ts'
-import {
-  buildCheckScriptFinishedCommands,
-  type EtcdContext,
-  getShortHash,
-  hashField,
-} from '../../runbook/stores/rebuild/checks.ts'
+import { type EtcdContext, getShortHash, hashField } from '../../runbook/stores/rebuild/checks.ts'
 import type { Rebuild } from '../../runbook/stores/rebuild/installers.ts'
-import { readFields } from '../../runbook/stores/rebuild/lock.ts'
+import { buildReadBuiltForCommands, readFields } from '../../runbook/stores/rebuild/lock.ts'
 import {
   convertInstallerStepsToBlocks,
   type RunbookBlock,
@@ -72,6 +67,15 @@ export const stayInContext = (...blocks: Blocks): Blocks => mapCommands(blocks, 
 /** A user may go on after an error, so each block repeats the checks. */
 const prependChecks = (checks: readonly PrintedCommand[], blocks: Blocks): Blocks =>
   stayInContext(...mapCommands(blocks, (block) => chainCommands(...checks, block)))
+
+/** Before the script has finished, the new values would break etcd. */
+const buildCheckScriptFinishedCommands = (to: EtcdContext): readonly PrintedCommand[] => [
+  ...buildReadBuiltForCommands(to),
+  buildShellAssertion(
+    shellCode`test "$built_for" = ${getShortHash(to)}`,
+    'the script has not finished. Do not deploy the new values: that may break etcd.',
+  ),
+]
 
 /** It has a block of its own, because the user may deploy without any of our commands. */
 const buildCheckFinishedBlocks = (context: EtcdContext): Blocks =>
@@ -151,7 +155,7 @@ function buildTerraformSteps(input: PlanInput, rebuild: Rebuild, edits: Blocks):
 const inArgoCluster = (blocks: Blocks): Blocks => mapCommands(blocks, addArgoContext)
 
 function buildArgoSteps(input: PlanInput, rebuild: Rebuild, edits: Blocks): InstallerSteps {
-  const { installer: application, from, to } = rebuild
+  const { installer: application, to } = rebuild
   // The way back has a resume of its own, so this one need not name the old file.
   const files = input.files && { ...input.files, runningStateFile: undefined }
   const pause = buildUnconditionalPauseSteps({ ...input, ...(files && { files }) })
@@ -166,13 +170,12 @@ function buildArgoSteps(input: PlanInput, rebuild: Rebuild, edits: Blocks): Inst
     ],
   }))
 
-  const sync = buildArgoCommand(application, 'sync')
   const checkRendering = buildCheckRenderingCommands(to, application, 'new')
   const checkFinished = buildCheckScriptFinishedCommands(to)
   const update = buildUpdateStep(
     application,
     t`Push the new values, and keep Argo CD paused.`,
-    chainCommands(...checkRendering, sync),
+    chainCommands(...checkRendering, buildArgoCommand(application, 'sync')),
   )
   const deployStep = {
     id: 'deploy-values',
@@ -199,10 +202,6 @@ function buildArgoSteps(input: PlanInput, rebuild: Rebuild, edits: Blocks): Inst
     ],
   }))
 
-  const checksOfOldValues = [
-    ...buildCheckScriptFinishedCommands(from),
-    ...buildCheckRenderingCommands(from, application, 'old'),
-  ]
   return {
     conditions: [
       t`The Application ${application.name} of Argo CD manages this release.`,
@@ -210,16 +209,38 @@ function buildArgoSteps(input: PlanInput, rebuild: Rebuild, edits: Blocks): Inst
     ],
     before: pauseSteps,
     after: [deployStep, ...resumeSteps],
-    afterWayBack: prependChecks(checksOfOldValues, [
+    afterWayBack: buildArgoWayBackBlocks(
+      rebuild,
+      pause?.resumeStep ? buildResumeOldBlocks(input, application) : [],
+    ),
+  }
+}
+
+/** The sync also works behind the lock, where the way back may ask for it. The resume does not. */
+function buildArgoWayBackBlocks({ installer: application, from, to }: Rebuild, resumeBlocks: Blocks): Blocks {
+  const checks = [
+    ...buildReadBuiltForCommands(from),
+    buildShellAssertion(
+      shellCode`test "$built_for" != ${getShortHash(to)}`,
+      'the rebuild has finished. Do not deploy the old values: that may break etcd.',
+    ),
+    ...buildCheckRenderingCommands(from, application, 'old'),
+  ]
+  const checkUnlocked = buildShellAssertion(
+    shellCode`test "$built_for" != locked`,
+    'the way back has not finished.',
+  )
+  return [
+    ...prependChecks(checks, [
       runbookBlock.introduction(t`Keep the old values in Git. A sync lets Argo CD track etcd again:`),
       runbookBlock.titledCommand(
         t`Sync the old values`,
-        sync,
+        buildArgoCommand(application, 'sync'),
         t`You should see "Argo CD renders the old values". Continue only then.`,
       ),
-      ...(pause?.resumeStep ? inArgoCluster(buildResumeOldBlocks(input, application)) : []),
     ]),
-  }
+    ...prependChecks([...checks, checkUnlocked], inArgoCluster(resumeBlocks)),
+  ]
 }
 
 function buildResumeOldBlocks({ files }: PlanInput, application: InstallerDetails): Blocks {

@@ -53,9 +53,9 @@ export function buildCheckApplicationCommands(
       `^:*(${toPattern(application.namespace)}_)?${toPattern(application.name)}:`,
       `the Application ${application.name} does not manage this release. Plan again with the file of the one that does.`,
     ),
-    assignShellVariable('options', addArgoContext(printSyncOptions)),
+    assignShellVariable('sync_options', addArgoContext(printSyncOptions)),
     readFields(context, 'found', annotationField),
-    shellCode`found="$found $options"`,
+    shellCode`found="$found $sync_options"`,
     assertFound(
       '!',
       '(Replace|Force)=true',
@@ -90,7 +90,7 @@ export function buildCheckRenderingCommands(
   application: InstallerDetails,
   state: 'old' | 'new',
 ): readonly PrintedCommand[] {
-  const reason = `Argo CD does not render the ${state} values with the running chart. Do not sync, and keep it paused: that may break etcd.`
+  const reason = `Argo CD does not render the ${state} values with the running chart. Other values may break etcd: keep it paused, unless you have only corrected these.`
   // This command has no option for the namespace.
   const name =
     application.namespace === 'argocd' ? application.name : `${application.namespace}/${application.name}`

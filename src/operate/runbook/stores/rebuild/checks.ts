@@ -12,7 +12,7 @@ import { read } from '../../../../core/text/values/tree.ts'
 import type { NamedWorkload, RunbookContext } from '../../runbook-context.ts'
 import { kubectl, kubectlWithoutNamespace } from '../../write.ts'
 import { findBackupCronJob } from '../backup-job.ts'
-import { readFields, readLock } from './lock.ts'
+import { readFields } from './lock.ts'
 
 // What a rebuild of etcd proves before it changes anything. The output of a command goes into a variable
 // first, because a pipe or a test would hide that it has failed.
@@ -119,7 +119,7 @@ export function buildCheckRightsCommands(
 
 /** Without its class, a new claim stays Pending. */
 export function buildCheckClassCommands(context: EtcdContext): readonly PrintedCommand[] {
-  const className = readClassName(context)
+  const className = read.scalarAsString(context.deployedEtcd.claimTemplates[0], ['spec', 'storageClassName'])
   if (className !== '') return [kubectlWithoutNamespace(context, 'get', 'storageclass', className)]
   const output = 'jsonpath={.items[*].metadata.annotations}'
   return [
@@ -130,23 +130,3 @@ export function buildCheckClassCommands(context: EtcdContext): readonly PrintedC
     assertFound('', 'is-default-class":"true"', 'the host cluster has no default storage class.'),
   ]
 }
-
-/**
- * For the blocks that deploy after a script. If that has not finished, they would give etcd other members or
- * another class, and break it.
- */
-export function buildCheckScriptFinishedCommands(context: EtcdContext): readonly PrintedCommand[] {
-  const { deployedEtcd: etcd } = context
-  const fields = '{.spec.replicas},{.spec.volumeClaimTemplates[0].spec.storageClassName}'
-  return [
-    readLock(context),
-    readFields(context, 'found', fields, etcd.kindAndName),
-    buildShellAssertion(
-      shellCode`test "$lock$found" = ${`,${etcd.replicas},${readClassName(context)}`}`,
-      'the script has not finished, or etcd has other members or another class than these values. Do not deploy them.',
-    ),
-  ]
-}
-
-const readClassName = ({ deployedEtcd }: EtcdContext): string =>
-  read.scalarAsString(deployedEtcd.claimTemplates[0], ['spec', 'storageClassName'])

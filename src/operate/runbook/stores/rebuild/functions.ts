@@ -21,7 +21,7 @@ import {
   toJsonWordWithVariables,
 } from '../procedure.ts'
 import { buildPatchVolumeCommand, buildReadVolumeCommand, getClusterWideName } from '../workload-volumes.ts'
-import type { EtcdContext } from './checks.ts'
+import { type EtcdContext, getShortHash } from './checks.ts'
 import * as lock from './lock.ts'
 
 // The shell functions with which both the rebuild of etcd and its way back begin.
@@ -154,7 +154,10 @@ export const selectOldVolumes = (context: EtcdContext): ShellOption => [
   `${oldEtcdLabel}=${getClusterWideName(context)}`,
 ]
 
-/** All else comes before the unlock, because no run can follow that. */
+/**
+ * All else comes before the unlock, because no run can follow that.
+ * @param context the state whose etcd now runs
+ */
 export const buildUnlockCommands = (context: EtcdContext): readonly PrintedCommand[] => [
   checkLock,
   ...lock.buildCheckNoDeploymentCommands(context),
@@ -167,5 +170,5 @@ export const buildUnlockCommands = (context: EtcdContext): readonly PrintedComma
   ),
   buildLoopOverVariable('volume', 'volumes', ...buildRenameClaimCommands(context, 'outdated-')),
   ...buildSuspendCommands(context, '"${was_suspended:-false}"'),
-  lock.buildUnlockCommand(context),
+  lock.buildUnlockCommand(context, getShortHash(context)),
 ]

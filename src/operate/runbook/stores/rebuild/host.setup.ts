@@ -53,6 +53,7 @@ const patchControlPlane = `
   case $patch in *'"add",'"$label"*) put run "$(between "$patch" '"add",'"$label"',"value":"' '"')" ;; esac
   case $patch in *'state","value":"'*) put state "$(between "$patch" 'state","value":"' '"')" ;; esac
   case $patch in *'/spec/replicas"'*) put replicas "$(between "$patch" 'replicas","value":' '}')" ;; esac
+  case $patch in *'built-for","value":"'*) put built-for "$(between "$patch" 'built-for","value":"' '"')" ;; esac
   case $patch in *'"remove"'*) put gate ''; put run ''; put state '' ;; esac
   put generation $(($(get generation) + 1)); start_if_free`
 
@@ -86,6 +87,7 @@ const kubectl = `( ${functions}
     'get service/'*) real cat host/managers ;;
     'get application'*syncOptions*) get sync-options ;;
     'get application'*) get automated ;;
+    'get deployment/shop '*built-for*) echo "$(get built-for),$(get run)$(get gate)" ;;
     'get deployment/shop '*labels.chart*) get chart ;;
     'get deployment/shop '*ConfigHash*) get "hash.$(get values)" ;;
     'get deployment/shop '*tracking-id*) get tracking ;;
@@ -100,7 +102,6 @@ const kubectl = `( ${functions}
     'get deployment/shop '*) get replicas ;;
     'get statefulset/'*ready*) echo "$(get ready-members)/$(get members)" ;;
     'get statefulset/'*uid*) [ -z "$(get members)" ] || get revision ;;
-    'get statefulset/'*storageClassName*) echo "$(get members),ssd" ;;
     'get statefulset/'*) get etcd ;;
     'get cronjob/'*suspend*) get suspend ;;
     'get cronjob/'*) get active ;;
@@ -124,7 +125,7 @@ const kubectl = `( ${functions}
     'delete pvc/'*) delete_claim "\${2#*/}" ;;
     run*) put mounted "$(between "$*" '"claimName":"' '"')" ;;
     exec*'mv restored'*) put "data.$(get "claim.$(get mounted)")" old ;;
-    exec*'member list'*) [ "\${2##*-}" = "$(get alone)" ] && echo 'a, started' || real seq -f '%g, started' $(($(get members) + $(get dead-voters))) ;;
+    exec*'member list'*) [ "\${2##*-}" = "$(get alone)" ] && echo 'a, started' || real seq -f '%g, started' 4 ;;
     exec*'endpoint status'*) echo "\\"Version\\" : \\"$(get version)\\"" ;;
     'wait pod'*app=vcluster,*) [ -z "$(get evicted)" ] || case "$*" in *phase!=Failed*) ;; *) exit 1 ;; esac ;;
     exec*'etcdctl get'*) ${printKeys} ;;
@@ -193,7 +194,6 @@ const healthyHost: Texts = {
   status: 'deployed',
   managers: 'Update,helm\n',
   version: '3.6.8',
-  'dead-voters': '0',
   'over-quota': 'no object',
 }
 

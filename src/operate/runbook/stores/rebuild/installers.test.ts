@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Texts } from '../../../../core/text/shell/scratch-machine.setup.ts'
 import {
@@ -11,16 +12,17 @@ import {
 } from './printed.setup.ts'
 
 const helm = await printRebuild()
-const argo = await printRebuild(
-  {
-    tool: 'argo-cd',
-    namespace: 'argocd',
-    fileName: 'application.yaml',
-    areInputsKnown: true,
-    isAutomatic: true,
-  },
-  { managers: 'Apply,argocd-controller', tracking: 'shop:apps/Deployment:team/shop:::' },
-)
+const application = {
+  tool: 'argo-cd',
+  namespace: 'argocd',
+  fileName: 'application.yaml',
+  areInputsKnown: true,
+  isAutomatic: true,
+} as const
+const argo = await printRebuild(application, {
+  managers: 'Apply,argocd-controller',
+  tracking: 'shop:apps/Deployment:team/shop:::',
+})
 const terraform = await printRebuild(
   { tool: 'terraform', areInputsKnown: true },
   { managers: 'Update,terraform-provider-helm' },
@@ -71,13 +73,17 @@ describe('Helm', () => {
     expect([ok, readState()]).toMatchObject([true, rebuilt])
   })
 
-  test.each<[string, Texts]>([
-    ['the rebuild has finished', { values: 'other', 'claim.data-shop-etcd-2': 'old-1' }],
-    ['this member is empty', { 'claim.data-shop-etcd-2': 'added', 'data.added': 'empty' }],
-    ['scaled without a rebuild', { 'claim.data-shop-etcd-2': 'old-1', 'dead-voters': '1' }],
-  ])('if etcd has the new settings already, nothing is deployed: %s', (reason, state) => {
-    const { err, calls } = startHost({ etcd: 'new', members: '3', ...state }).run(rebuild)
-    expect([err, listChanges(calls)]).toEqual([expect.stringContaining(reason), []])
+  test.each([
+    ['old', ['helm upgrade']],
+    ['other', []],
+  ])('if %s values are deployed after the rebuild, a second run makes the changes %j', (values, changes) => {
+    const { run } = startHost()
+    run(rebuild)
+    const { calls } = run(rebuild, {
+      WHEN: 'config*',
+      THEN: `put values ${values}; put etcd old; put ready-members 0`,
+    })
+    expect(listChanges(calls).map((call) => call.slice(0, 12))).toEqual(changes)
   })
 })
 
@@ -86,15 +92,19 @@ describe('Argo CD', () => {
   const [deploy = '', resume = ''] = ['deploy-values', 'automation-on'].map((id) => listBlocks(id).join('\n'))
   const afterWayBack = listBlocks('roll-back').slice(1).join('\n')
 
-  test('a paused Application in another cluster is rebuilt, synced and resumed', () => {
-    const automated = '{"enabled":false,"selfHeal":true}'
-    const { run, readState } = startHost({ automated, 'sync-options': '["Replace=false"]' })
-    const { calls } = run(rebuild, { ARGO_CONTEXT: 'HUB' })
-    expect(readState()).toMatchObject({ ...withOldValues, 'applied-as': 'argocd-controller true' })
-    expect(calls.filter((call) => /^helm|application(?!.*=HUB$)/.test(call))).toEqual([])
-    expect([run(deploy).ok, readState()]).toMatchObject([true, rebuilt])
-    expect(listChanges(run(resume).calls)).toEqual([expect.stringContaining('apply')])
-  })
+  test.for(['/bin/sh', '/bin/zsh'])(
+    'in %s, a paused Application in another cluster is rebuilt, synced and resumed',
+    (shell, { skip }) => {
+      skip(!existsSync(shell), `${shell} is not installed`)
+      const automated = '{"enabled":false,"selfHeal":true}'
+      const { run, readState } = startHost({ automated, 'sync-options': '["Replace=false"]' })
+      const { calls } = run(rebuild, { ARGO_CONTEXT: 'HUB' }, shell)
+      expect(readState()).toMatchObject({ ...withOldValues, 'applied-as': 'argocd-controller true' })
+      expect(calls.filter((call) => /^helm|application(?!.*=HUB$)/.test(call))).toEqual([])
+      expect([run(deploy, {}, shell).ok, readState()]).toMatchObject([true, rebuilt])
+      expect(listChanges(run(resume, {}, shell).calls)).toEqual([expect.stringContaining('apply')])
+    },
+  )
 
   test.each<[string, Texts]>([
     ['is not paused', { automated: '{"selfHeal":true}' }],
@@ -134,6 +144,29 @@ describe('Argo CD', () => {
     const { run } = startHost()
     run(rebuild, { WHEN: 'cp *', THEN: 'put automated-in-file {}' })
     expect(listChanges(run(deploy).calls)).toEqual([])
+  })
+
+  test('the new values can be synced after the old ones have returned', () => {
+    const { run, readState } = startHost()
+    run(rebuild)
+    const { ok } = run(deploy, { WHEN: 'config*', THEN: 'put etcd old; put members 2' })
+    expect([ok, readState()]).toMatchObject([true, { values: 'new', members: '3' }])
+  })
+
+  test('the sync that the way back asks for works behind the lock, but the resume does not', async () => {
+    const { listBlocks: listWithOldFile } = await printRebuild(application, {}, 'ssd', {
+      allFileNames: [],
+      runningStateFile: 'old/application.yaml',
+    })
+    const { run, readState } = startHost()
+    run(rebuild, { WHEN: 'cp *', THEN: 'deploy new 3; exit 1' })
+    run(wayBack)
+    const { err, calls } = run(listWithOldFile('roll-back').slice(1).join('\n'))
+    expect([err, listChanges(calls)]).toEqual([
+      expect.stringContaining('has not finished'),
+      ['argocd app sync shop'],
+    ])
+    expect([run(wayBack).ok, readState()]).toMatchObject([true, onOldVolumes])
   })
 
   test('the old values are synced after the way back, but not after the rebuild', () => {

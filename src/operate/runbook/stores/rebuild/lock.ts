@@ -27,6 +27,12 @@ const gateNames = '{.spec.template.spec.schedulingGates[*].name}'
 const runLabel = 'vcluster-wizard/rebuild'
 
 /**
+ * Stays after the unlock, with the short hash of the values for which etcd's volumes and members were made.
+ * The StatefulSet cannot tell that: a plain upgrade changes it too, and a rollback changes it back.
+ */
+const builtForLabel = 'vcluster-wizard/etcd-built-for'
+
+/**
  * A run leaves these shell variables to the next, in one annotation and separated by commas. `snapshot` is
  * the name of a file without its folder, because the next run may have another home.
  */
@@ -73,9 +79,18 @@ export const readFields = (
 ): PrintedCommand =>
   assignShellVariable(variable, kubectl(context, 'get', object, ['--output', `jsonpath=${jsonPath}`]))
 
-/** Sets `$lock` to the ID of the run and the gates. Without either, it is a comma. */
-export const readLock = (context: RunbookContext): PrintedCommand =>
+const readLock = (context: RunbookContext): PrintedCommand =>
   readFields(context, 'lock', `{.metadata.labels.${runLabel}},${gateNames}`)
+
+/** Sets `$built_for`, which is `locked` while a rebuild or a restore is unfinished. */
+export const buildReadBuiltForCommands = (context: RunbookContext): readonly PrintedCommand[] => [
+  readFields(
+    context,
+    'built_for',
+    `{.metadata.labels.${builtForLabel}},{.metadata.labels.${runLabel}}${gateNames}`,
+  ),
+  shellCode`case "$built_for" in *,) built_for=${{ shellText: '${built_for%,}' }} ;; *) built_for=locked ;; esac`,
+]
 
 const testLockOf = (run: string): PrintedCommand =>
   shellCode`test "$lock" = ${wordWithShellVariables(`${run},${restoringAnnotation}`)}`
@@ -143,10 +158,11 @@ export const buildRecordSnapshotCommand = (context: RunbookContext): PrintedComm
   buildPatch(context, [...testLock('$run'), saveVariables])
 
 /** One patch does it all, so that no error leaves the control plane stopped without a lock. */
-export const buildUnlockCommand = (context: RunbookContext): PrintedCommand =>
+export const buildUnlockCommand = (context: RunbookContext, shortHash: string): PrintedCommand =>
   buildPatch(context, [
     ...testLock('$run'),
     testGeneration,
     toOperation('add', '/spec/replicas', '#$old_replicas'),
+    toOperation('add', toPointer('labels', builtForLabel), shortHash),
     ...[gatesPath, runPath, markPath, statePath].map((path) => ({ op: 'remove', path })),
   ])

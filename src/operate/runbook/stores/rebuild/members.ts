@@ -64,9 +64,8 @@ const assertOfMember = (check: PrintedCommand, reason: string): PrintedCommand =
 /**
  * Defines a function that stops unless all members of a state have data, and form one cluster. It calls its
  * argument for each of them.
- * @param comparison a removed pod stays in the list of members, unless etcd was rebuilt
  */
-export function defineCheckMembers(name: string, context: EtcdContext, comparison: '-eq' | '-ge') {
+export function defineCheckMembers(name: string, context: EtcdContext): PrintedCommand {
   const { pods } = context.deployedEtcd
   const loop = buildLoopOverWords(
     'member',
@@ -75,11 +74,11 @@ export function defineCheckMembers(name: string, context: EtcdContext, compariso
       shellCode`read_member && ${hasDataTest}`,
       'this member is empty, or does not answer with a quorum.',
     ),
-    // Separate clusters can have the same ID and the same data.
+    // Separate clusters can have the same ID and the same data. A removed pod stays in the list.
     assignShellVariable('found', askMember(context, 'member list')),
     assertOfMember(
-      shellCode`test "$(echo "$found" | grep -c ,)" ${comparison} ${String(pods.length)}`,
-      'this member knows other members than these values have: etcd is split into several clusters, or was scaled without a rebuild.',
+      shellCode`test "$(echo "$found" | grep -c ,)" -ge ${String(pods.length)}`,
+      'this member does not know all others: etcd is split into several clusters.',
     ),
     shellCode`"$1"`,
   )

@@ -2,6 +2,7 @@ import { readConfigHash } from '../../../../core/chart/render/chart.ts'
 import type { InstallerDetails } from '../../../../core/config.ts'
 import type { Texts } from '../../../../core/text/shell/scratch-machine.setup.ts'
 import { planEtcdRebuild } from '../../../plan/etcd-rebuild.ts'
+import type { InputFiles } from '../../../plan/input.ts'
 import { blocksOfStep, inputBetween } from '../../../plan/plan-between.fixture.ts'
 import { commandsIn, withBackupJob } from '../stand-ins.fixture.ts'
 import { createHost } from './host.setup.ts'
@@ -11,6 +12,7 @@ export async function printRebuild(
   installer: Partial<InstallerDetails> = {},
   running: Texts = {},
   storageClass = 'ssd',
+  files: InputFiles = { allFileNames: [] },
 ) {
   const buildValues = (replicas: number) => {
     const statefulSet = { highAvailability: { replicas }, persistence: { volumeClaim: { storageClass } } }
@@ -28,7 +30,7 @@ export async function printRebuild(
     release,
     details,
   )
-  const plan = planEtcdRebuild(input)
+  const plan = planEtcdRebuild({ ...input, files })
   if (!plan?.isPossible) throw new Error(JSON.stringify(plan))
   const listBlocks = (id: string) =>
     commandsIn(blocksOfStep(plan, id)).filter((text) => !text.startsWith('HOST_CONTEXT='))

@@ -274,6 +274,12 @@ test.each(['stale', 'empty'])(
   },
 )
 
+test('if no old member answers, the way back names the final snapshot too', () => {
+  const { run } = startHost()
+  run(rebuild, { WHEN: 'cp *', THEN: 'put cut yes; exit 1' })
+  expect(run(wayBack).err).toMatch(/RESTORE_SNAPSHOT='shop-.*no result/s)
+}, 30_000)
+
 test.each([
   ['a claim gets a new volume', 'put phase.old-1 Released'],
   ['no member answers', 'put cut yes'],

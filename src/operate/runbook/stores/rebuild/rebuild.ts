@@ -33,8 +33,6 @@ import * as statefulSet from './statefulset.ts'
 // Until the unlock, the old volumes have all data, and the control plane keeps the old values: the deployment
 // of the new ones comes after the outage.
 
-const isFirstRun = shellCode`test -z "$last_run"`
-
 /** Returns null if the Runbook has no restore for the new values. */
 export function buildRebuildScript(rebuild: Rebuild): PrintedCommand | null {
   const { from, to } = rebuild
@@ -55,8 +53,8 @@ export function buildRebuildScript(rebuild: Rebuild): PrintedCommand | null {
     checks.defineReadValues(from, to),
     ...statefulSet.defineComparison(from),
     members.defineReadMember(from),
-    members.defineCheckMembers('check_old_members', from, '-ge'),
-    members.defineCheckMembers('check_new_members', to, '-eq'),
+    members.defineCheckMembers('check_old_members', from),
+    members.defineCheckMembers('check_new_members', to),
     members.defineCompareData('note_data', 'the old members have different data. Go back.'),
     members.defineCompareData(
       'compare_data',
@@ -68,12 +66,16 @@ export function buildRebuildScript(rebuild: Rebuild): PrintedCommand | null {
     ...installer.pause.functions,
     lock.buildNoteGenerationCommand(from),
     ...lock.buildFindLastRunCommands(from),
-    runIf(shellCode`${isFirstRun} && runs_as "$new_etcd"`, ...buildFinishLateCommands(to, installer)),
+    ...lock.buildReadBuiltForCommands(from),
+    runIf(
+      shellCode`test "$built_for" = ${checks.getShortHash(to)}`,
+      ...buildFinishLateCommands(to, installer),
+    ),
     ...statefulSet.buildReadManagersCommands(from),
     ...installer.pause.checks,
     ...checks.buildCheckRightsCommands(from, installer.rights),
     ...checks.buildCheckClassCommands(to),
-    runIf(isFirstRun, ...buildCheckAndLockCommands(rebuild, installer, restore.dryRun)),
+    runIf(shellCode`test -z "$last_run"`, ...buildCheckAndLockCommands(rebuild, installer, restore.dryRun)),
     runIf(
       shellCode`test -n "$last_run"`,
       ...checkPlannedValues,
@@ -112,7 +114,7 @@ export function buildRebuildScript(rebuild: Rebuild): PrintedCommand | null {
     ),
     ...checkPlannedValues,
     ...installer.pause.checks,
-    ...buildUnlockCommands(from),
+    ...buildUnlockCommands(to),
     shellCode`echo 'Unlocked: etcd has all data. The new values must be deployed next. Do not deploy the old ones, or roll back.'`,
     ...buildFinishCommands(to, installer),
   )
@@ -184,18 +186,16 @@ function buildCheckAndLockCommands(
   ]
 }
 
-/** Without a lock, etcd has the new settings already. The last run may have ended before its deployment. */
+/** An earlier run has unlocked. Its deployment may have failed, or the old values may have returned. */
 function buildFinishLateCommands(
   to: checks.EtcdContext,
   installer: InstallerParts,
 ): readonly PrintedCommand[] {
   const { deployment } = installer
   const refusal = shellCode`echo 'Stopped: the rebuild has finished. Go on with the next step.' >&2; exit 1`
-  // A plain upgrade gives etcd the same settings, and breaks it.
-  const check = shellCode`read_values; check_new_members true`
-  if (!deployment) return [check, refusal]
+  if (!deployment) return [refusal]
   return [
-    check,
+    shellCode`read_values`,
     runIf(shellCode`test "$values" = other || ${deployment.isDoneTest}`, refusal),
     ...buildFinishCommands(to, installer),
     shellCode`exit 0`,

@@ -150,6 +150,7 @@ const comparedFields = [
 export const defineComparison = (context: EtcdContext): readonly PrintedCommand[] => [
   defineShellFunction(
     'runs_as',
+    // `set -e` has no effect in a condition.
     shellCode`${readFields(context, 'found', comparedFields, context.deployedEtcd.kindAndName)} || exit 1`,
     shellCode`wanted=$(${sendObject(context, '1', 'replace', dryRunOption, ['--output', `jsonpath=${comparedFields}`])} 2>| "$work/error") &&`,
     shellCode`test "$wanted" = "$found"`,

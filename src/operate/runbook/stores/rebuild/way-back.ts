@@ -40,6 +40,7 @@ export function buildWayBackScript(rebuild: Rebuild): PrintedCommand | null {
     ...defineSharedFunctions(from),
     defineReadValues(from, to),
     defineReadMember(from),
+    defineAdviseRestore(),
     defineHasOldData(from),
     ...pause.functions,
     ...lock.buildFindLastRunCommands(from),
@@ -74,7 +75,7 @@ export function buildWayBackScript(rebuild: Rebuild): PrintedCommand | null {
       ...restore.unpackCommands,
       ...restore.replaceDataCommands,
     ),
-    buildRetryLoop(shellCode`has_old_data`),
+    buildRetryLoop(shellCode`has_old_data`, { timeoutCommands: [adviseRestore] }),
     // Only now, because the new etcd may reject the old values.
     shellCode`read_values`,
     buildShellAssertion(
@@ -89,14 +90,23 @@ export function buildWayBackScript(rebuild: Rebuild): PrintedCommand | null {
   )
 }
 
+const adviseRestore = shellCode`advise_restore`
+
+function defineAdviseRestore(): PrintedCommand {
+  const advice =
+    'To restore the final snapshot on the old volumes, run this line, and then this block again. The present data stays on each volume.'
+  return defineShellFunction(
+    'advise_restore',
+    shellCode`test -z "$snapshot" || printf '%s\n' ${advice} "RESTORE_SNAPSHOT='$snapshot'" >&2`,
+  )
+}
+
 /**
  * `has_old_data` fails while no member answers, and ends the script if one has other data. Without a saved
  * fingerprint, no script has touched the data.
  */
 function defineHasOldData({ deployedEtcd }: EtcdContext): PrintedCommand {
   const isSameData = { shellText: 'test "$fingerprint" = "${expected:-$fingerprint}"' }
-  const advice =
-    'To restore the final snapshot on the old volumes, run the line below, and then this block again. The present data stays on each volume.'
   return defineShellFunction(
     'has_old_data',
     shellCode`answered=`,
@@ -107,7 +117,7 @@ function defineHasOldData({ deployedEtcd }: EtcdContext): PrintedCommand {
       shellCode`answered=yes`,
       shellCode`${hasDataTest} && ${isSameData} && continue`,
       shellCode`echo "Stopped: $member is empty, or has other data than before the rebuild. The control plane stays locked." >&2`,
-      shellCode`test -z "$snapshot" || printf '%s\n' ${advice} "RESTORE_SNAPSHOT='$snapshot'" >&2`,
+      adviseRestore,
       shellCode`exit 1`,
     ),
     shellCode`test -n "$answered"`,
