@@ -107,7 +107,7 @@ jobs:
         run: bash scripts/test/drills/lab.sh stop "$RUNNER_TEMP/lab"
   installers:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -123,6 +123,9 @@ jobs:
           "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/argo" --override-channels --channel conda-forge \
             argocd-cli=3.4 kubernetes-helm=3 kustomize redis-server
           echo "$RUNNER_TEMP/kubernetes/bin" >> "$GITHUB_PATH"
+          sudo apt-get update
+          sudo apt-get install --yes busybox
+          bash scripts/test/rehearsal/get-etcd.sh "$RUNNER_TEMP/etcd"
       - name: Rehearse in a network namespace with only loopback
         run: |
           sudo unshare --net env "PATH=$PATH" "WORK=$RUNNER_TEMP" bash -e <<'SCRIPT'
@@ -130,6 +133,7 @@ jobs:
           trap 'bash scripts/test/drills/lab.sh stop "$WORK/lab"' EXIT
           bash scripts/test/drills/lab.sh start "$WORK/lab"
           npm run test:installers -- --kubeconfig "$WORK/lab/kubeconfig" --plugins "$WORK/kubernetes/plugins" --argo "$WORK/argo/bin"
+          npm run test:rehearsal -- --kubeconfig "$WORK/lab/kubeconfig" --etcd "$WORK/etcd" --argo "$WORK/argo/bin" --only argo-cd
           SCRIPT
   mutation:
     runs-on: ubuntu-24.04

@@ -12,6 +12,7 @@ import { diskScenarios } from './rehearsal/scenarios/disks.ts'
 import { scenariosOfEtcd } from './rehearsal/scenarios/etcd.ts'
 import { firstRestore, scenariosOfEveryStore } from './rehearsal/scenarios/every-store.ts'
 import { listLostNamespaceScenarios } from './rehearsal/scenarios/lost-namespace.ts'
+import { listArgoRebuildScenarios } from './rehearsal/scenarios/rebuild/argo-cd.ts'
 import { scenariosOfRebuild } from './rehearsal/scenarios/rebuild/scenarios.ts'
 import { scheduledSqliteScenarios } from './rehearsal/scenarios/scheduled-sqlite.ts'
 import { scheduledScenarios } from './rehearsal/scenarios/scheduled.ts'
@@ -34,6 +35,8 @@ import { type Shell, shells } from './rehearsal/terminal.ts'
  *                      for each version
  *   --helm FILE        the Helm that installs and rebuilds in the scenarios of rebuild (helm on the PATH);
  *                      repeat it for each major version
+ *   --argo FOLDER      contains argocd, redis-server and Helm 3, and adds the rebuild under Argo CD. The lab
+ *                      and this script must then run in a network namespace with only loopback
  *   --chart VERSION    the chart of the scheduled backups, whose image decides which programs of etcd the job
  *                      has
  *   --cli FILE         the built command line (release/vcluster-wizard.js)
@@ -54,6 +57,7 @@ const { values: options } = parseArgs({
     kubeconfig: { type: 'string' },
     etcd: { type: 'string', multiple: true },
     helm: { type: 'string', multiple: true },
+    argo: { type: 'string' },
     chart: { type: 'string' },
     cli: {
       type: 'string',
@@ -99,7 +103,7 @@ async function listScenariosOfHelm(file?: string): Promise<Scenario<Etcd>[]> {
   }))
 }
 
-const rebuildScenarios: Scenario<Etcd>[] = []
+const rebuildScenarios = options.argo === undefined ? [] : listArgoRebuildScenarios(options.argo)
 for (const file of options.helm ?? [undefined]) {
   const scenarios = await listScenariosOfHelm(file).catch(messageOf)
   if (typeof scenarios === 'string') exitUnrehearsed(`Cannot use ${file ?? 'Helm'}: ${scenarios}`)

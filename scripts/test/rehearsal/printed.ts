@@ -45,16 +45,31 @@ export async function printedByPlan(
 export interface Rebuild {
   readonly rebuild: readonly string[]
   readonly wayBack: readonly string[]
+  /** These three are empty for Helm. */
+  readonly pause: readonly string[]
+  readonly deploy: readonly string[]
+  readonly resume: readonly string[]
 }
 
 /** For the change from `v.yaml` to another values file, whose path must be valid in the terminal. */
-export async function readPrintedRebuild(release: Release, file: string, chart: string): Promise<Rebuild> {
-  const args = ['--from=v.yaml', `--to=${file}`, `--from-chart=${chart}`, '--rebuild-etcd']
-  const { plan } = await release.wizard<{ plan: readonly Step[] }>('plan', ...args)
-  const rebuild = plan.find(({ id }) => id === 'rebuild-etcd')?.commands
-  const wayBack = plan.find(({ id }) => id === 'roll-back')?.commands
-  if (!rebuild || !wayBack) throw new Error('the plan lacks the rebuild of etcd or its way back')
-  return { rebuild, wayBack }
+export async function readPrintedRebuild(
+  release: Release,
+  file: string,
+  chart: string,
+  installer: string,
+): Promise<Rebuild> {
+  const args = ['--from=v.yaml', `--to=${file}`, `--from-chart=${chart}`, `--installer=${installer}`]
+  const { plan } = await release.wizard<{ plan: readonly Step[] }>('plan', ...args, '--rebuild-etcd')
+  const [rebuild = [], wayBack = [], pause = [], deploy = [], resume = []] = [
+    'rebuild-etcd',
+    'roll-back',
+    'automation-off',
+    'deploy-values',
+    'automation-on',
+  ].map((wanted) => plan.find(({ id }) => id === wanted)?.commands)
+  if (rebuild.length === 0 || wayBack.length === 0)
+    throw new Error('the plan lacks the rebuild of etcd or its way back')
+  return { rebuild, wayBack, pause, deploy, resume }
 }
 
 async function firstAnswer(release: Release, text: string) {

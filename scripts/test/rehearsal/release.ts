@@ -25,6 +25,7 @@ export interface Release {
   readonly helm: (...args: string[]) => Promise<string>
   /** The JSON output of the command line for this release. Its values are in `v.yaml`. */
   readonly wizard: <Output>(...args: string[]) => Promise<Output>
+  readonly renderManifests: (valuesPath: string, chart: string) => Promise<string>
   /** Renders the chart that Helm gets for a values file. Returns the arguments of Helm that name both. */
   readonly renderChart: (valuesPath: string, chart: string) => Promise<readonly string[]>
   /** Writes a values file into `folder`, and calls `renderChart`. */
@@ -73,8 +74,7 @@ export async function createRelease(
     return JSON.parse(stdout) as Output
   }
 
-  /** The only template of the chart is our own rendering, so that nothing is downloaded. */
-  async function renderChart(path: string, chart: string): Promise<readonly string[]> {
+  async function renderManifests(path: string, chart: string): Promise<string> {
     const { docs } = await wizard<Rendered>(
       'render',
       `--file=${path}`,
@@ -85,7 +85,12 @@ export async function createRelease(
     const objects = docs.flatMap(({ object }) =>
       object && !object.kind.startsWith('Cluster') ? [object] : [],
     )
-    const manifests = objects.map((object) => JSON.stringify(object, null, 1)).join('\n---\n')
+    return objects.map((object) => JSON.stringify(object, null, 1)).join('\n---\n')
+  }
+
+  /** The only template of the chart is our own rendering, so that nothing is downloaded. */
+  async function renderChart(path: string, chart: string): Promise<readonly string[]> {
+    const manifests = await renderManifests(path, chart)
     const version = /"chart": "vcluster-([^"]+)"/.exec(manifests)?.[1] ?? ''
     const chartFolder = helmShim.locateChart(version, path)
     mkdirSync(join(chartFolder, 'templates'), { recursive: true })
@@ -128,6 +133,7 @@ export async function createRelease(
     kubectl,
     helm,
     wizard,
+    renderManifests,
     renderChart,
     saveValues,
     apply,

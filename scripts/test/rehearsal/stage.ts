@@ -56,10 +56,16 @@ export interface Scenario<Kind extends Store = Store> {
   readonly shell?: Shell
   /** The path of the Helm that is used instead of the one on the `PATH`. */
   readonly helm?: string
+  /** Starts the installer that is used instead of Helm. */
+  readonly openInstaller?: (release: Release) => Promise<Installer>
   /** Runs before the installation. */
   readonly prepare?: (store: Kind) => void
   /** @throws with the reason if the printed commands fail it */
   readonly play: (stage: Stage<Kind>) => Promise<void>
+}
+
+export interface Installer extends Pick<Release, 'apply' | 'env'> {
+  readonly close: () => Promise<void>
 }
 
 type Cleanup = () => unknown
@@ -106,7 +112,7 @@ async function setStage<Kind extends Store>(
   cleanups: Cleanup[],
 ): Promise<Stage<Kind>> {
   const { lab, client } = settings
-  const { namespace, folder, env } = release
+  const { namespace, folder } = release
   const [kubeletFolder, directory, temporary] = [
     join(folder, 'kubelet'),
     join(folder, 'user'),
@@ -133,9 +139,12 @@ async function setStage<Kind extends Store>(
   })
   cleanups.push(kubelet.stop)
 
+  const installer = await scenario.openInstaller?.(release)
+  if (installer) cleanups.push(installer.close)
+  const { apply, env } = installer ?? release
   const chart = scenario.chart ?? charts[0]
   async function upgrade(values = store.values): Promise<void> {
-    await release.apply(values, chart)
+    await apply(values, chart)
     await waitFor('the pods of the release', release.isRunning)
     judge.takeStarts()
   }

@@ -1,4 +1,4 @@
-import { existsSync, openSync } from 'node:fs'
+import { existsSync, openSync, writeFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { connect } from 'node:net'
 import { once } from 'node:events'
@@ -95,7 +95,7 @@ function requirePrograms(folder: string | undefined): string {
 }
 
 /** The `argocd` binary contains all Argo CD servers, and ARGOCD_BINARY_NAME selects which one runs. */
-function startServer({ home, env }: Checkout, folder: string, name: string, commandLine: string): Started {
+function startServer({ home, env }: User, folder: string, name: string, commandLine: string): Started {
   const log = openSync(join(home, `${name}.log`), 'a')
   return start(commandLine.split(' '), {
     cwd: home,
@@ -120,26 +120,30 @@ async function listens(port: number): Promise<void> {
   socket.destroy()
 }
 
-async function playWithArgo(
-  checkout: Checkout,
-  folder: string,
-  play: InstallerScenarios[string],
-): Promise<void> {
-  const { home, env, sh, write } = checkout
-  write([
-    {
-      name: '../definitions.json',
-      text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items: definitions }),
-    },
-    { name: '../settings.yaml', text: settings },
-  ])
+/** Argo CD gets the user's home and kubeconfig, and adds what its CLI needs to `env`. */
+type User = Pick<Checkout, 'home' | 'env'> & { readonly sh: (script: string) => Promise<string> }
+
+/** Returns the function that stops it again, and removes all Applications. */
+export async function startArgo(user: User, programs: string | undefined): Promise<() => Promise<void>> {
+  const folder = requirePrograms(programs)
+  const { home, env, sh } = user
+  const list = { apiVersion: 'v1', kind: 'List', items: definitions }
+  writeFileSync(join(home, 'definitions.json'), JSON.stringify(list))
+  writeFileSync(join(home, 'settings.yaml'), settings)
   env['PATH'] = `${env['PATH']}:${folder}`
   env['ARGOCD_OPTS'] = `--server ${server} --plaintext --config ${home}/argocd`
-  await sh('kubectl apply -f ../definitions.json')
-  await retry(() => sh('kubectl apply -f ../settings.yaml'))
+  await sh('kubectl apply -f "$HOME/definitions.json"')
+  await retry(() => sh('kubectl apply -f "$HOME/settings.yaml"'))
   const servers: Started[] = []
+  async function stop(): Promise<void> {
+    for (const { child } of servers) child.kill('SIGKILL')
+    await Promise.all(servers.map(({ ended }) => ended))
+    await sh(
+      'kubectl get applications -n argocd -o yaml; kubectl delete applicationsets,applications --all -n argocd --wait=false',
+    )
+  }
   const add = (name: string, commandLine: string) =>
-    servers.push(startServer(checkout, folder, name, commandLine))
+    servers.push(startServer(user, folder, name, commandLine))
   const local = `--address ${address} --metrics-address ${address}`
   const shared = `-n argocd --redis ${redis} --repo-server ${repoServer} --repo-server-plaintext`
   try {
@@ -154,14 +158,20 @@ async function playWithArgo(
       `argocd -n argocd --metrics-addr ${address}:18085 --probe-addr ${address}:18086 --webhook-addr ${address}:18087 --argocd-repo-server ${repoServer} --repo-server-plaintext`,
     )
     for (const port of [18081, 18082, 18085]) await retry(() => listens(port))
-    await play(checkout)
-  } finally {
-    for (const { child } of servers) child.kill('SIGKILL')
-    await Promise.all(servers.map(({ ended }) => ended))
-    await sh(
-      'kubectl get applications -n argocd -o yaml; kubectl delete applicationsets,applications --all -n argocd --wait=false',
-    )
+    return stop
+  } catch (error) {
+    await stop()
+    throw error
   }
+}
+
+async function playWithArgo(
+  checkout: Checkout,
+  folder: string | undefined,
+  play: InstallerScenarios[string],
+): Promise<void> {
+  const stop = await startArgo(checkout, folder)
+  await play(checkout).finally(stop)
 }
 
 /** Gives each scenario an Argo CD of its own. */
@@ -169,6 +179,6 @@ export const withArgo = (folder: string | undefined, scenarios: InstallerScenari
   Object.fromEntries(
     Object.entries(scenarios).map(([id, play]) => [
       id,
-      async (checkout: Checkout) => playWithArgo(checkout, requirePrograms(folder), play),
+      async (checkout: Checkout) => playWithArgo(checkout, folder, play),
     ]),
   )

@@ -12,11 +12,14 @@ import { listEtcdVolumeNames, listVolumes } from './observations.ts'
 export interface Change {
   readonly members: readonly [from: number, to: number]
   readonly hasBackupJob?: boolean
+  readonly installer?: 'argo-cd'
 }
 
 /** The release before or after the change. */
-interface Side {
+export interface Side {
   readonly members: number
+  /** Of the control plane. They change too, which is a conflict for Helm 4. */
+  readonly replicas: number
   readonly values: object
   /** The arguments of Helm that name the chart and the values file. */
   readonly helmArguments: readonly string[]
@@ -25,6 +28,7 @@ interface Side {
 /** A stage on which a rebuild to another number of members and another storage class is planned. */
 export interface RebuildStage extends Stage<Etcd> {
   readonly blocks: Rebuild
+  readonly installer: string
   readonly from: Side
   readonly to: Side
   readonly oldVolumes: readonly string[]
@@ -62,20 +66,35 @@ export const defineScenario = (
 
 async function planChange(stage: Stage<Etcd>, change: Change, newClass: string): Promise<RebuildStage> {
   const { release } = stage
-  const metadata = await release.helm('get', 'metadata', release.name, '--output=json')
-  const { version } = JSON.parse(metadata) as { version: string }
-  async function saveSide(file: string, members: number, storageClass?: string): Promise<Side> {
-    const values = buildValues(change, members, storageClass)
-    return { members, values, helmArguments: await release.saveValues(file, values, version) }
+  const label = await release.kubectl(
+    'get',
+    'deployment',
+    release.name,
+    '--output=jsonpath={.metadata.labels.chart}',
+  )
+  const version = label.replace('vcluster-', '')
+  async function saveSide(
+    file: string,
+    members: number,
+    replicas: number,
+    storageClass?: string,
+  ): Promise<Side> {
+    const values = buildValues(change, { members, replicas }, storageClass)
+    return { members, replicas, values, helmArguments: await release.saveValues(file, values, version) }
   }
-  const from = await saveSide('v.yaml', change.members[0])
-  const to = await saveSide('new.yaml', change.members[1], newClass)
+  const from = await saveSide('v.yaml', change.members[0], 3)
+  const to = await saveSide('new.yaml', change.members[1], 2, newClass)
   if (change.hasBackupJob) await stage.upgrade(from.values)
-  const blocks = await readPrintedRebuild(release, join(release.folder, 'new.yaml'), version)
-  return { ...stage, blocks, from, to, newClass, oldVolumes: await listEtcdVolumeNames(stage) }
+  const { installer = 'helm' } = change
+  const blocks = await readPrintedRebuild(release, join(release.folder, 'new.yaml'), version, installer)
+  return { ...stage, blocks, installer, from, to, newClass, oldVolumes: await listEtcdVolumeNames(stage) }
 }
 
-function buildValues({ hasBackupJob }: Change, members: number, storageClass?: string): object {
+function buildValues(
+  { hasBackupJob }: Change,
+  { members, replicas }: Pick<Side, 'members' | 'replicas'>,
+  storageClass?: string,
+): object {
   const statefulSet = {
     highAvailability: { replicas: members },
     ...(storageClass && { persistence: { volumeClaim: { storageClass } } }),
@@ -85,7 +104,7 @@ function buildValues({ hasBackupJob }: Change, members: number, storageClass?: s
   return {
     controlPlane: {
       backingStore: { etcd: { deploy: { enabled: true, statefulSet } } },
-      statefulSet: { highAvailability: { replicas: 3 } },
+      statefulSet: { highAvailability: { replicas } },
     },
     ...(hasBackupJob && { experimental: { deploy: { host: { manifestsTemplate } } } }),
   }

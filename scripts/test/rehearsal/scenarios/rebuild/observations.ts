@@ -42,7 +42,7 @@ export async function listLockParts(stage: Stage): Promise<string[]> {
   return (await listObjects<Deployment>(stage, 'deployments')).flatMap(({ metadata, spec }) => {
     const keys = Object.keys({ ...metadata.labels, ...metadata.annotations })
     const gates = spec.template.spec?.schedulingGates ?? []
-    return [...keys.filter((key) => key.startsWith('vcluster-wizard/')), ...gates.map(({ name }) => name)]
+    return [...keys.filter((key) => key.startsWith('vcluster-wizard/re')), ...gates.map(({ name }) => name)]
   })
 }
 

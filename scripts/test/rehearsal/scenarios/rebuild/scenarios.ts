@@ -5,10 +5,11 @@ import { startMembers } from '../etcd-faults.ts'
 import { defineScenario, type RebuildStage } from './change.ts'
 import {
   type Call,
-  expectOnNewVolumes,
   expectOnOldVolumes,
+  expectRefusal,
   expectRefusals,
   expectSafePause,
+  expectStop,
   expectSuspended,
   goBack,
   interrupt,
@@ -27,7 +28,7 @@ async function repeatUntilDone(stage: RebuildStage): Promise<void> {
   await interrupt(stage, 'rebuild', 'the lock', await judge.change('before the trial snapshot'))
   // The control plane still runs, so the trial snapshot must not be the one that is restored.
   const state = await judge.change('after the lock')
-  for (const call of ['a snapshot', 'the upgrade', 'the restore of a member'] as const)
+  for (const call of ['a snapshot', 'the creation of etcd', 'the restore of a member'] as const)
     await interrupt(stage, 'rebuild', call, state)
   await rebuild(stage, 'after 4 interruptions and a last run', state)
 }
@@ -37,12 +38,8 @@ async function repeatUntilUnlocked(stage: RebuildStage): Promise<void> {
   const state = await judge.change('before the rebuild')
   const calls = ['the record of the snapshot', 'the deletion of etcd', 'the deletion of a claim'] as const
   for (const call of [...calls, 'the unlock'] as const) await interrupt(stage, 'rebuild', call, state)
-  const when = 'after Ctrl-C at the unlock'
-  stage.store.size = stage.to.members
-  await judge.expectRunning(when)
-  await judge.expectData(when, state)
-  judge.expectStarts(when, state)
-  await expectOnNewVolumes(stage, when)
+  // Only the deployment is left.
+  await rebuild(stage, 'after Ctrl-C at the unlock and a last run', state)
   await expectRefusals(stage)
 }
 
@@ -71,8 +68,8 @@ async function upgradeInBetween(stage: RebuildStage): Promise<void> {
 async function goBackWithoutMember(stage: RebuildStage): Promise<void> {
   const { judge, release, kubelet, terminal, blocks } = stage
   const state = await judge.change('before the rebuild')
-  await interrupt(stage, 'rebuild', 'the upgrade', state)
-  await expectSuspended(stage, 'after Ctrl-C at the upgrade')
+  await interrupt(stage, 'rebuild', 'the creation of etcd', state)
+  await expectSuspended(stage, 'after Ctrl-C at the creation of etcd')
   // The script asks this member first.
   kubelet.heldDown.add(memberName(release, 0))
   const { failure } = await followBlocks(terminal, blocks.wayBack)
@@ -85,8 +82,50 @@ async function goBackWithoutMember(stage: RebuildStage): Promise<void> {
   await judge.expectData(when, state)
 }
 
+async function goBackAfterNewValues(stage: RebuildStage): Promise<void> {
+  const { judge, release, from, to } = stage
+  const state = await judge.change('before the rebuild')
+  await interrupt(stage, 'rebuild', 'the restore of a member', state)
+  await release.helm('upgrade', release.name, ...to.helmArguments)
+  await expectStop(stage, stage.blocks.wayBack, /Stopped: .*Deploy the old ones/)
+  await release.helm('upgrade', release.name, ...from.helmArguments)
+  await goBack(stage, 'after upgrades with the new and the old values, and the way back', state)
+}
+
+async function goBackToChangedData(stage: RebuildStage): Promise<void> {
+  const { judge, terminal } = stage
+  const state = await judge.change('before the rebuild')
+  await interrupt(stage, 'rebuild', 'the record of the snapshot', state)
+  await judge.change('behind the lock')
+  await expectStop(stage, stage.blocks.wayBack, /Stopped: .*stays locked/)
+  await terminal.paste(/^RESTORE_SNAPSHOT=.*/m.exec(terminal.lastOutput())?.[0] ?? 'false')
+  await goBack(stage, 'after the way back with the final snapshot', state)
+}
+
+/** Only a real API server shows whether these checks understand its answers. */
+async function refuseBeforeLock(stage: RebuildStage): Promise<void> {
+  const { judge, release, blocks } = stage
+  const etcd = `statefulset/${release.name}-etcd`
+  const setQuota = async (claims: number) => {
+    await release.kubectl('delete', 'quota', 'claims', '--ignore-not-found')
+    await release.kubectl('create', 'quota', 'claims', `--hard=persistentvolumeclaims=${claims}`)
+    await release.kubectl('wait', 'quota/claims', '--for=jsonpath={.status.used.persistentvolumeclaims}=3')
+  }
+  await setQuota(2)
+  await expectRefusal(stage, blocks.rebuild, /way-back.*exceeded quota/)
+  await setQuota(3)
+  const setPolicy = (whenScaled: string) => {
+    const patch = { spec: { persistentVolumeClaimRetentionPolicy: { whenScaled } } }
+    return release.kubectl('patch', etcd, `--patch=${JSON.stringify(patch)}`)
+  }
+  await setPolicy('Delete')
+  await expectStop(stage, blocks.rebuild, /Stopped: etcd differs/)
+  await setPolicy('Retain')
+  await rebuild(stage, 'after the rebuild under a full quota', await judge.change('before the rebuild'))
+}
+
 const growth = { members: [1, 3] } as const
-const reduction = { members: [3, 1] } as const
+const reduction = { members: [3, 2] } as const
 
 export const scenariosOfRebuild: readonly Scenario<Etcd>[] = [
   defineScenario('complete', { members: [3, 5] }, rebuildTwice),
@@ -97,7 +136,7 @@ export const scenariosOfRebuild: readonly Scenario<Etcd>[] = [
       goBackInRounds(
         stage,
         ['the lock'],
-        ['the restore of a member', 'the deletion of a claim', 'the rollback'],
+        ['the restore of a member', 'the deletion of a claim', 'the creation of etcd'],
       ),
     ),
     shell: 'bash',
@@ -109,5 +148,8 @@ export const scenariosOfRebuild: readonly Scenario<Etcd>[] = [
     shell: 'zsh',
   },
   defineScenario('upgrade-in-between', { ...growth, hasBackupJob: true }, upgradeInBetween),
+  defineScenario('way-back-after-new-values', growth, goBackAfterNewValues),
+  defineScenario('way-back-to-changed-data', reduction, goBackToChangedData),
+  defineScenario('refusals', reduction, refuseBeforeLock),
   defineScenario('way-back-without-member', { ...reduction, hasBackupJob: true }, goBackWithoutMember),
 ]

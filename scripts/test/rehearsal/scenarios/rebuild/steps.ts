@@ -4,7 +4,7 @@ import { lastLines } from '../../terminal.ts'
 import { followBlocks } from '../../user.ts'
 import { expectRestored } from '../actions.ts'
 import { expectNoLeftovers } from '../ctrl-c.ts'
-import type { RebuildStage } from './change.ts'
+import type { RebuildStage, Side } from './change.ts'
 import {
   hasScheduledControlPlane,
   isBackupSuspended,
@@ -23,14 +23,13 @@ const callPatterns = {
   'the record of the snapshot': '^kubectl patch deployment/.*[.]db"',
   'the deletion of etcd': '^kubectl delete statefulset/.*--cascade',
   'the deletion of a claim': '^kubectl delete pvc/',
-  'the upgrade': '^helm upgrade .*--history-max',
+  'the creation of etcd': '^kubectl apply',
   'the restore of a member': 'mv restored member',
   'the reservation of a volume': '^kubectl patch pv .*/spec/claimRef/uid',
-  'the rollback': '^helm rollback',
   'the unlock': '"remove","path":"/spec/template/spec/schedulingGates"',
 }
 export type Call = keyof typeof callPatterns
-type Script = keyof RebuildStage['blocks']
+type Script = 'rebuild' | 'wayBack'
 
 /** Pastes a script, and presses Ctrl-C after the call. */
 export async function interrupt(stage: RebuildStage, script: Script, call: Call, state: State) {
@@ -64,10 +63,12 @@ export async function expectSuspended(stage: RebuildStage, when: string): Promis
   if (!(await isBackupSuspended(stage))) throw new Error(`${when}, the backup job is not suspended`)
 }
 
-async function expectFinished(stage: RebuildStage, when: string, values: object): Promise<void> {
+async function expectFinished(stage: RebuildStage, when: string, side: Side): Promise<void> {
   const { release } = stage
-  const deployed: unknown = JSON.parse(await release.helm('get', 'values', release.name, '--output=json'))
-  if (!isDeepStrictEqual(deployed, values)) throw new Error(`${when}, Helm has the wrong values`)
+  if (stage.installer === 'helm') {
+    const deployed: unknown = JSON.parse(await release.helm('get', 'values', release.name, '--output=json'))
+    if (!isDeepStrictEqual(deployed, side.values)) throw new Error(`${when}, Helm has the wrong values`)
+  }
   const left = await listLockParts(stage)
   if (left.length > 0) throw new Error(`${when}, the control plane still has ${left.join(', ')}`)
   const replicas = await release.kubectl(
@@ -76,7 +77,8 @@ async function expectFinished(stage: RebuildStage, when: string, values: object)
     release.name,
     '--output=jsonpath={.spec.replicas}',
   )
-  if (replicas !== '3') throw new Error(`${when}, the control plane has ${replicas} replicas`)
+  if (replicas !== String(side.replicas))
+    throw new Error(`${when}, the control plane has ${replicas} replicas`)
   if (await isBackupSuspended(stage)) throw new Error(`${when}, the backup job is still suspended`)
   await expectOldVolumesKept(stage, when)
   expectNoLeftovers(stage, when)
@@ -86,14 +88,22 @@ export async function expectOnNewVolumes(stage: RebuildStage, when: string): Pro
   const classes = (await listEtcdClaims(stage)).map(({ spec }) => spec.storageClassName)
   if (classes.length !== stage.to.members || classes.some((name) => name !== stage.newClass))
     throw new Error(`${when}, the claims of etcd have the classes ${classes.join(', ')}`)
-  await expectFinished(stage, when, stage.to.values)
+  // The script creates, stops and starts it.
+  const generation = await stage.release.kubectl(
+    'get',
+    'statefulsets',
+    '--output=jsonpath={..metadata.generation}',
+  )
+  if (generation !== '3')
+    throw new Error(`${when}, the deployment has changed etcd (generation ${generation})`)
+  await expectFinished(stage, when, stage.to)
 }
 
 export async function expectOnOldVolumes(stage: RebuildStage, when: string): Promise<void> {
   const volumes = await listEtcdVolumeNames(stage)
   if (!isDeepStrictEqual(volumes, stage.oldVolumes))
     throw new Error(`${when}, etcd has the volumes ${volumes.join(', ')} instead of its old ones`)
-  await expectFinished(stage, when, stage.from.values)
+  await expectFinished(stage, when, stage.from)
 }
 
 export async function rebuild(stage: RebuildStage, when: string, state: State): Promise<void> {
@@ -108,22 +118,37 @@ export async function goBack(stage: RebuildStage, when: string, state: State): P
   await expectOnOldVolumes(stage, when)
 }
 
+/** Pastes blocks that must fail for a reason. */
+export async function expectStop(
+  { terminal }: RebuildStage,
+  blocks: readonly string[],
+  reason: RegExp,
+): Promise<void> {
+  const { failure } = await followBlocks(terminal, blocks)
+  if (!failure || !reason.test(terminal.lastOutput()))
+    throw new Error(`the refusal ${reason} is missing (${failure ?? 'exit code 0'})`)
+}
+
+export async function expectRefusal(
+  stage: RebuildStage,
+  blocks: readonly string[],
+  reason: RegExp,
+): Promise<void> {
+  const before = await listVersions(stage)
+  await expectStop(stage, blocks, reason)
+  const now = await listVersions(stage)
+  const changed = [...before, ...now].filter((line) => !before.includes(line) || !now.includes(line))
+  if (changed.length > 0)
+    throw new Error(`despite the refusal ${reason}, these have changed: ${changed.join(', ')}`)
+}
+
 /** After a finished rebuild, both scripts must refuse: the snapshot and the old volumes are out of date. */
 export async function expectRefusals(stage: RebuildStage): Promise<void> {
-  const { judge, terminal, blocks } = stage
+  const { judge, blocks } = stage
   const state = await judge.change('after the rebuild')
-  const before = await listVersions(stage)
-  for (const [when, pasted, reason] of [
-    ['after a second rebuild', blocks.rebuild, /Stopped: .*has finished/],
-    ['after a late way back', blocks.wayBack, /Stopped: no rebuild is unfinished/],
-  ] as const) {
-    const { failure } = await followBlocks(terminal, pasted)
-    if (!failure || !reason.test(terminal.lastOutput()))
-      throw new Error(`${when}, the refusal is missing (${failure ?? 'exit code 0'})`)
-    const now = await listVersions(stage)
-    const changed = [...before, ...now].filter((line) => !before.includes(line) || !now.includes(line))
-    if (changed.length > 0) throw new Error(`${when}, these have changed: ${changed.join(', ')}`)
-    await judge.expectData(when, state)
-    judge.expectStarts(when, state)
-  }
+  await expectRefusal(stage, blocks.rebuild, /Stopped: .*has finished/)
+  await expectRefusal(stage, blocks.wayBack, /Stopped: (?:no rebuild is unfinished|the rebuild has finished)/)
+  const when = 'after a second rebuild and a late way back'
+  await judge.expectData(when, state)
+  judge.expectStarts(when, state)
 }
