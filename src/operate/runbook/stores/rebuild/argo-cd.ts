@@ -28,7 +28,7 @@ const toPattern = (text: string): string => text.replaceAll(/[.+]/g, '[$&]')
 export const buildCheckPauseCommand = (application: InstallerDetails): PrintedCommand =>
   buildShellAssertion(
     addArgoContext(chainCommands(...buildArgoPauseCheckCommands(application))),
-    'Argo CD is not paused, or still syncs. Pause it as the plan says, and run the block again.',
+    'Argo CD is not paused, or still syncs. Pause it as the plan says, end a failing sync with "argocd app terminate-op", and run the block again.',
   )
 
 export function buildCheckApplicationCommands(
