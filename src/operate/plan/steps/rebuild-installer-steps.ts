@@ -9,9 +9,14 @@ import { buildShellAssertion, chainCommands, shellCode } from '../../../core/tex
 import { addArgoContext, addContextGuard, buildKubeContextPrompt } from '../../runbook/host-guard.ts'
 import { buildWaitForRolloutCommand } from '../../runbook/stores/procedure.ts'
 import { buildCheckFileCommands, buildCheckRenderingCommands } from '../../runbook/stores/rebuild/argo-cd.ts'
-import { type EtcdContext, getShortHash, hashField } from '../../runbook/stores/rebuild/checks.ts'
+import {
+  buildReadBuiltForCommands,
+  type EtcdContext,
+  getShortHash,
+  hashField,
+} from '../../runbook/stores/rebuild/checks.ts'
 import type { Rebuild } from '../../runbook/stores/rebuild/installers.ts'
-import { buildReadBuiltForCommands, readFields } from '../../runbook/stores/rebuild/lock.ts'
+import { readFields } from '../../runbook/stores/rebuild/lock.ts'
 import {
   convertInstallerStepsToBlocks,
   type RunbookBlock,
@@ -69,8 +74,8 @@ const prependChecks = (checks: readonly PrintedCommand[], blocks: Blocks): Block
   stayInContext(...mapCommands(blocks, (block) => chainCommands(...checks, block)))
 
 /** Before the script has finished, the new values would break etcd. */
-const buildCheckScriptFinishedCommands = (to: EtcdContext): readonly PrintedCommand[] => [
-  ...buildReadBuiltForCommands(to),
+const buildCheckScriptFinishedCommands = ({ from, to }: Rebuild): readonly PrintedCommand[] => [
+  ...buildReadBuiltForCommands(from, to),
   buildShellAssertion(
     shellCode`test "$built_for" = ${getShortHash(to)}`,
     'the script has not finished. Do not deploy the new values: that may break etcd.',
@@ -78,11 +83,11 @@ const buildCheckScriptFinishedCommands = (to: EtcdContext): readonly PrintedComm
 ]
 
 /** It has a block of its own, because the user may deploy without any of our commands. */
-const buildCheckFinishedBlocks = (context: EtcdContext): Blocks =>
+const buildCheckFinishedBlocks = (rebuild: Rebuild): Blocks =>
   stayInContext(
     runbookBlock.titledCommand(
       t`Check that the script has finished`,
-      [...buildCheckScriptFinishedCommands(context), shellCode`echo finished`],
+      [...buildCheckScriptFinishedCommands(rebuild), shellCode`echo finished`],
       t`You should see "finished". Continue only then.`,
     ),
   )
@@ -136,11 +141,14 @@ function buildTerraformSteps(input: PlanInput, rebuild: Rebuild, edits: Blocks):
         id: 'deploy-values',
         title: deployTitle,
         blocks: [
-          ...buildCheckFinishedBlocks(to),
+          ...buildCheckFinishedBlocks(rebuild),
           runbookBlock.warning(
             t`Apply without atomic = true. If it fails, correct the cause and apply again: a rollback may break etcd.`,
           ),
-          ...prependChecks(buildCheckScriptFinishedCommands(to), convertInstallerStepsToBlocks(applySteps)),
+          ...prependChecks(
+            buildCheckScriptFinishedCommands(rebuild),
+            convertInstallerStepsToBlocks(applySteps),
+          ),
           ...buildCheckDeployedBlocks(to),
         ],
       },
@@ -171,7 +179,7 @@ function buildArgoSteps(input: PlanInput, rebuild: Rebuild, edits: Blocks): Inst
   }))
 
   const checkRendering = buildCheckRenderingCommands(to, application, 'new')
-  const checkFinished = buildCheckScriptFinishedCommands(to)
+  const checkFinished = buildCheckScriptFinishedCommands(rebuild)
   const update = buildUpdateStep(
     application,
     t`Push the new values, and keep Argo CD paused.`,
@@ -181,7 +189,7 @@ function buildArgoSteps(input: PlanInput, rebuild: Rebuild, edits: Blocks): Inst
     id: 'deploy-values',
     title: t`Sync the new values at once`,
     blocks: [
-      ...buildCheckFinishedBlocks(to),
+      ...buildCheckFinishedBlocks(rebuild),
       ...edits,
       ...prependChecks(
         [...checkFinished, ...buildCheckFileCommands(application)],
@@ -219,7 +227,7 @@ function buildArgoSteps(input: PlanInput, rebuild: Rebuild, edits: Blocks): Inst
 /** The sync also works behind the lock, where the way back may ask for it. The resume does not. */
 function buildArgoWayBackBlocks({ installer: application, from, to }: Rebuild, resumeBlocks: Blocks): Blocks {
   const checks = [
-    ...buildReadBuiltForCommands(from),
+    ...buildReadBuiltForCommands(from, to),
     buildShellAssertion(
       shellCode`test "$built_for" != ${getShortHash(to)}`,
       'the rebuild has finished. Do not deploy the old values: that may break etcd.',

@@ -10,9 +10,9 @@ import {
 } from '../../../../core/text/shell/compose.ts'
 import { read } from '../../../../core/text/values/tree.ts'
 import type { NamedWorkload, RunbookContext } from '../../runbook-context.ts'
-import { kubectl, kubectlWithoutNamespace } from '../../write.ts'
+import { buildGetIfExistsCommand, kubectl, kubectlWithoutNamespace } from '../../write.ts'
 import { findBackupCronJob } from '../backup-job.ts'
-import { readFields } from './lock.ts'
+import { buildReadBuiltForLabelCommands, readFields } from './lock.ts'
 
 // What a rebuild of etcd proves before it changes anything. The output of a command goes into a variable
 // first, because a pipe or a test would hide that it has failed.
@@ -128,5 +128,25 @@ export function buildCheckClassCommands(context: EtcdContext): readonly PrintedC
       kubectlWithoutNamespace(context, 'get', 'storageclasses', ['--output', output]),
     ),
     assertFound('', 'is-default-class":"true"', 'the host cluster has no default storage class.'),
+  ]
+}
+
+/**
+ * Sets `$built_for` to the short hash of the values that etcd was made for, if a script has recorded that. A
+ * restore with the old values outdates the record: etcd is then healthy with its old number of members, and
+ * the new values would split it.
+ */
+export function buildReadBuiltForCommands(from: EtcdContext, to: EtcdContext): readonly PrintedCommand[] {
+  const { kindAndName, replicas } = from.deployedEtcd
+  const readLabel = buildReadBuiltForLabelCommands(from)
+  if (replicas === to.deployedEtcd.replicas) return readLabel
+  const outdated = `${getShortHash(to)},${replicas}/${replicas}`
+  return [
+    ...readLabel,
+    assignShellVariable(
+      'ready',
+      buildGetIfExistsCommand(from, kindAndName, 'jsonpath={.status.readyReplicas}/{.spec.replicas}'),
+    ),
+    shellCode`case "$built_for,$ready" in ${outdated}) built_for= ;; esac`,
   ]
 }

@@ -87,6 +87,19 @@ describe('Helm', () => {
   })
 })
 
+test.each([
+  ['Helm', helm, 'kubectl delete statefulset/shop-etcd'],
+  ['Terraform', terraform, ''],
+])('%s does not just deploy if etcd has its old members again, as after a restore', (_, printed, change) => {
+  const { run } = printed.startHost({ 'built-for': printed.newShortHash })
+  const { calls } = run(change ? printed.rebuild : printed.listBlocks('deploy-values').join('\n'))
+  expect(
+    calls
+      .find((call) => /^(?:kubectl delete stateful|helm up|terraform)(?!.*--dry-run)/.test(call))
+      ?.slice(0, 36) ?? '',
+  ).toBe(change)
+})
+
 describe('Argo CD', () => {
   const { rebuild, wayBack, listBlocks, startHost } = argo
   const [deploy = '', resume = ''] = ['deploy-values', 'automation-on'].map((id) => listBlocks(id).join('\n'))
@@ -149,7 +162,7 @@ describe('Argo CD', () => {
   test('the new values can be synced after the old ones have returned', () => {
     const { run, readState } = startHost()
     run(rebuild)
-    const { ok } = run(deploy, { WHEN: 'config*', THEN: 'put etcd old; put members 2' })
+    const { ok } = run(deploy, { WHEN: 'config*', THEN: 'put etcd old; put members 2; put ready-members 0' })
     expect([ok, readState()]).toMatchObject([true, { values: 'new', members: '3' }])
   })
 

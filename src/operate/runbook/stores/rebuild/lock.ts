@@ -82,8 +82,8 @@ export const readFields = (
 const readLock = (context: RunbookContext): PrintedCommand =>
   readFields(context, 'lock', `{.metadata.labels.${runLabel}},${gateNames}`)
 
-/** Sets `$built_for`, which is `locked` while a rebuild or a restore is unfinished. */
-export const buildReadBuiltForCommands = (context: RunbookContext): readonly PrintedCommand[] => [
+/** Sets `$built_for` to that label, or to `locked` while a rebuild or a restore is unfinished. */
+export const buildReadBuiltForLabelCommands = (context: RunbookContext): readonly PrintedCommand[] => [
   readFields(
     context,
     'built_for',

@@ -45,6 +45,7 @@ export async function printRebuild(
   }
   return {
     plan,
+    newShortHash: state['hash.new'].slice(0, 8),
     listBlocks,
     rebuild,
     wayBack,

@@ -66,7 +66,7 @@ export function buildRebuildScript(rebuild: Rebuild): PrintedCommand | null {
     ...installer.pause.functions,
     lock.buildNoteGenerationCommand(from),
     ...lock.buildFindLastRunCommands(from),
-    ...lock.buildReadBuiltForCommands(from),
+    ...checks.buildReadBuiltForCommands(from, to),
     runIf(
       shellCode`test "$built_for" = ${checks.getShortHash(to)}`,
       ...buildFinishLateCommands(to, installer),
