@@ -310,6 +310,8 @@ export interface Plan {
     readonly title: string
     /** The change is complete without this step. */
     readonly optional?: true
+    /** In the step `no-rebuild`: why etcd cannot be rebuilt. */
+    readonly reasons?: readonly string[]
     readonly commands: readonly string[]
   }[]
 }
