@@ -37,3 +37,6 @@ export function countLeadingMatches<Item>(
   }
   return low
 }
+
+export const escapeAsUnicode = (character: string): string =>
+  `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`

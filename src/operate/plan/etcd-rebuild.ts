@@ -20,7 +20,8 @@ import {
 import { planFileForState } from './new-files.ts'
 import { addGuardsAndRemoveRepeats } from './steps/finish-steps.ts'
 import { buildHostCheckSteps, buildPlaceholderHint, findNewHostChecks } from './steps/preparations.ts'
-import { buildInstallerSteps, stayInContext } from './steps/rebuild-installer-steps.ts'
+import { stayInContext } from './steps/rebuild-guards.ts'
+import { buildInstallerSteps } from './steps/rebuild-installer-steps.ts'
 import { buildListNodesBlocks } from './steps/volume-check-step.ts'
 
 // The steps that rebuild deployed etcd. They are an alternative to the plan, and never part of it.

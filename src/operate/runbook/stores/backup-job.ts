@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
-import { backupAppLabels } from '../../../core/chart/generators/backup-job.ts'
 import { buildBackupTrialScript, describeBackupTrialResult } from '../../../core/cluster/needs/backup-job.ts'
 import { readBackupJobSettings } from '../../../core/cluster/topology/host-manifests.ts'
-import { type Workload, readAsWorkload } from '../../../core/cluster/topology/workloads.ts'
+import { findBackupJobOfStore } from '../../../core/cluster/topology/resources/part-settings.ts'
+import type { Workload } from '../../../core/cluster/topology/workloads.ts'
 import {
   type PrintedCommand,
   buildShellCommand,
@@ -57,13 +57,10 @@ interface BackupReaderCommands {
 /** For a second download, `$BACKUP` may have the path of the first. */
 const listedName = wordWithShellVariables('${BACKUP##*/}')
 
-/** Returns the rendered CronJob that backs up the backing store. A job for another store does not count. */
+/** Returns the rendered CronJob that backs up the backing store. */
 export function findBackupCronJob({ rendered, topology: { store } }: RunbookContext): Workload | undefined {
   if (store !== 'sqlite' && store !== 'deployed-etcd') return undefined
-  return rendered
-    .ofKind('CronJob')
-    .map(readAsWorkload)
-    .find(({ podLabels }) => podLabels['app'] === backupAppLabels[store])
+  return findBackupJobOfStore(rendered.ofKind('CronJob'), store)
 }
 
 export const buildRunBackupJobBlock = ({ config }: RunbookContext): RunbookBlock =>

@@ -157,15 +157,22 @@ export const buildStartWorkloadCommands = (
   buildWaitForRolloutCommand(target, workload),
 ]
 
-export const buildCreateObjectCommand = (
+export const buildSendObjectCommand = (
   target: CommandTarget,
+  verb: 'apply' | 'create' | 'replace',
   objectJson: ShellWord,
   ...options: readonly ShellOption[]
 ): PrintedCommand =>
   pipeCommands(
     buildShellCommand('printf', '%s', objectJson),
-    kubectl(target, 'create', ...options, ['--filename', '-']),
+    kubectl(target, verb, ...options, ['--filename', '-']),
   )
+
+export const buildCreateObjectCommand = (
+  target: CommandTarget,
+  objectJson: ShellWord,
+  ...options: readonly ShellOption[]
+): PrintedCommand => buildSendObjectCommand(target, 'create', objectJson, ...options)
 
 export interface TemporaryPod {
   /** `pod/NAME`, for kubectl. */

@@ -44,8 +44,10 @@ export function listRebuildLimits(
   else if (installer.tool === 'helm' && hasMoreInputs(installer))
     limits.push(t`With Helm, the rebuild needs all values in one values file.`)
   // Helm's dry run would show other values before the lock. Argo CD and Terraform show them too late.
-  const placeholder = findPlaceholderPaths(release.overrides).find((path) => !isRenderedByChart(path))
-  if (placeholder && installer.tool !== 'helm')
+  const placeholder =
+    installer.tool !== 'helm' &&
+    findPlaceholderPaths(release.overrides).find((path) => !isRenderedByChart(path))
+  if (placeholder)
     limits.push(
       t`The rebuild needs the real value of ${formatPath(placeholder)}. Plan from values without variables.`,
     )

@@ -5,9 +5,9 @@ import { joinFlagsWithValues } from '../../../text/formats/args.ts'
 import { readConfigHash } from '../../../chart/render/chart.ts'
 import { redact } from '../../secrets/redact.ts'
 import { getUsageDefaults, resolveNamespaceLimits } from '../../topology/resources/namespace-limits.ts'
-import { identifyReleasePart } from '../../topology/resources/part-settings.ts'
+import { findBackupJobOfStore } from '../../topology/resources/part-settings.ts'
 import { normaliseQuotaKey, sumConsumerUsage } from '../../topology/resources/quota-usage.ts'
-import { listObjectsOfManifests, readAsWorkload, type Workload } from '../../topology/workloads.ts'
+import { listObjectsOfManifests, type Workload } from '../../topology/workloads.ts'
 import { findCauseOfEffect, listUserChangedPaths } from '../changed-settings.ts'
 import { type ChangeEffect, explainEffect, restartEffectIds } from '../effect.ts'
 import type { EffectId } from '../effect-kinds.ts'
@@ -142,10 +142,7 @@ function listSecretsOfEtcd(release: RenderedRelease, { notSecret }: Pick<Config,
 
 /** A job that a stray deployment adds is not suspended, and would store the empty etcd. */
 const findBackupJobName = ({ manifests }: RenderedRelease): string | undefined =>
-  listObjectsOfManifests(manifests)
-    .filter(({ kind }) => kind === 'CronJob')
-    .map(readAsWorkload)
-    .find((job) => identifyReleasePart(job) === 'backup')?.name
+  findBackupJobOfStore(listObjectsOfManifests(manifests), 'deployed-etcd')?.name
 
 const readImage = (workload: Workload | null): string => read.string(workload?.containers[0], ['image'])
 

@@ -1,6 +1,6 @@
 import type { JsonObject, Path } from '../../../text/json.ts'
-import type { Workload } from '../workloads.ts'
-import { backupAppLabels } from '../../../chart/generators/backup-job.ts'
+import { readAsWorkload, type Workload } from '../workloads.ts'
+import { backupAppLabels, type BackupJob } from '../../../chart/generators/backup-job.ts'
 import { listEnabledDistros } from '../distro.ts'
 import { read } from '../../../text/values/tree.ts'
 import { valuePaths } from '../paths.ts'
@@ -17,6 +17,16 @@ export function identifyReleasePart({ object, matchLabels, podLabels }: Workload
   if (Object.values(backupAppLabels).includes(podLabels['app'] ?? '')) return 'backup'
   return 'kind' in object ? 'other' : 'coredns'
 }
+
+/** A job for another store does not count. */
+export const findBackupJobOfStore = (
+  objects: readonly JsonObject[],
+  store: BackupJob['store'],
+): Workload | undefined =>
+  objects
+    .filter(({ kind }) => kind === 'CronJob')
+    .map(readAsWorkload)
+    .find(({ podLabels }) => podLabels['app'] === backupAppLabels[store])
 
 /** Returns the path of keys such as `resources` in the settings of a part. A manifest is a single text. */
 export function findPartSetting(values: JsonObject, part: ReleasePart, ...keys: Path): Path {

@@ -28,6 +28,13 @@ export function buildArgoCommand(
   return buildShellCommand(`argocd app ${verb}`, name, ...options, ...namespaceOptions)
 }
 
+/** `argocd app manifests` lacks that option, and takes the namespace as a part of the name. */
+export const buildArgoManifestsCommand = ({ name, namespace }: InstallerDetails): PrintedCommand =>
+  buildShellCommand(
+    'argocd app manifests',
+    namespace === defaultArgoNamespace ? name : `${namespace}/${name}`,
+  )
+
 /**
  * Returns the name and namespace of the Application that has installed the release, or that will install it.
  */

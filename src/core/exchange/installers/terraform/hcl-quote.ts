@@ -1,3 +1,4 @@
+import { escapeAsUnicode } from '../../../text/basics.ts'
 import { isInSecretsFolder } from '../shared/private-files.ts'
 
 // Writes strings and file references in HCL, the language of Terraform.
@@ -15,9 +16,6 @@ const specialCharacterPattern = /["\\]|\p{Cc}/gu
 
 /** Matches the start of an expression, `${` or `%{`, with any repetitions of its sign, as in `$$${`. */
 const expressionStartPattern = /(\$+|%+)\{/g
-
-const escapeAsUnicode = (character: string): string =>
-  `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
 
 /**
  * Quotes any string for HCL, so that Terraform evaluates nothing in it (HCL native syntax specification,

@@ -1,3 +1,4 @@
+import { escapeAsUnicode } from '../../basics.ts'
 import { type JsonObject, type Json, isObject, type JsonArray } from '../../json.ts'
 import { findSourceLine, type YamlNode } from '../syntax/nodes.ts'
 import type { ValuesDocument, YamlStyle } from '../read-document.ts'
@@ -129,10 +130,7 @@ const unprintablePattern = /[\u007f-\u009f\u00a0\u2028\u2029\ufeff\ufffe\uffff]/
 
 /** Formats a double-quoted string on one line, valid as YAML and JSON. */
 function doubleQuote(text: string): string {
-  return JSON.stringify(text).replaceAll(
-    unprintablePattern,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
+  return JSON.stringify(text).replaceAll(unprintablePattern, escapeAsUnicode)
 }
 
 /** The formatting of a collection in flow style. */

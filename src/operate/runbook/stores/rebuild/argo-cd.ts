@@ -1,5 +1,8 @@
 import type { InstallerDetails } from '../../../../core/config.ts'
-import { buildArgoCommand } from '../../../../core/exchange/installers/argo-cd/application.ts'
+import {
+  buildArgoCommand,
+  buildArgoManifestsCommand,
+} from '../../../../core/exchange/installers/argo-cd/application.ts'
 import { canApplyFile } from '../../../../core/exchange/installers/argo-cd/operate.ts'
 import {
   buildApplicationKubectlCommand,
@@ -7,11 +10,12 @@ import {
   dropDisabledPolicy,
 } from '../../../../core/exchange/installers/argo-cd/pause.ts'
 import { buildApplyObjectFileCommand } from '../../../../core/exchange/installers/shared/operations.ts'
-import { buildShellCommand, type PrintedCommand } from '../../../../core/text/shell/command.ts'
+import type { PrintedCommand } from '../../../../core/text/shell/command.ts'
 import {
   assignShellVariable,
   buildShellAssertion,
   chainCommands,
+  defineShellFunction,
   shellCode,
 } from '../../../../core/text/shell/compose.ts'
 import { addArgoContext } from '../../host-guard.ts'
@@ -25,11 +29,17 @@ import { readFields } from './lock.ts'
 
 const toPattern = (text: string): string => text.replaceAll(/[.+]/g, '[$&]')
 
-export const buildCheckPauseCommand = (application: InstallerDetails): PrintedCommand =>
-  buildShellAssertion(
-    addArgoContext(chainCommands(...buildArgoPauseCheckCommands(application))),
+/** Both scripts run these checks before they delete etcd, and again before the unlock. */
+export function buildPauseChecks(
+  installer: InstallerDetails,
+): Readonly<Record<'functions' | 'checks', readonly PrintedCommand[]>> {
+  if (installer.tool !== 'argo-cd') return { functions: [], checks: [] }
+  const check = buildShellAssertion(
+    addArgoContext(chainCommands(...buildArgoPauseCheckCommands(installer))),
     'Argo CD is not paused, or still syncs. Pause it as the plan says, end a failing sync with "argocd app terminate-op", and run the block again.',
   )
+  return { functions: [defineShellFunction('check_pause', check)], checks: [shellCode`check_pause`] }
+}
 
 export function buildCheckApplicationCommands(
   context: EtcdContext,
@@ -91,12 +101,9 @@ export function buildCheckRenderingCommands(
   state: 'old' | 'new',
 ): readonly PrintedCommand[] {
   const reason = `Argo CD does not render the ${state} values with the running chart. Other values may break etcd: keep it paused, unless you have only corrected these.`
-  // This command has no option for the namespace.
-  const name =
-    application.namespace === 'argocd' ? application.name : `${application.namespace}/${application.name}`
   return [
     shellCode`${buildArgoCommand(application, 'get', ['--refresh'])} >/dev/null`,
-    assignShellVariable('found', buildShellCommand('argocd app manifests', name)),
+    assignShellVariable('found', buildArgoManifestsCommand(application)),
     buildShellAssertion(
       chainCommands(
         testHashInManifests(context),

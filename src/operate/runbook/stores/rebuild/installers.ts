@@ -12,7 +12,7 @@ import {
 } from '../../../../core/text/shell/compose.ts'
 import { buildReleaseHelmCommand } from '../../write.ts'
 import { dryRunOption } from '../dry-run/dry-run.ts'
-import { buildCheckApplicationCommands, buildCheckFileCommands, buildCheckPauseCommand } from './argo-cd.ts'
+import { buildCheckApplicationCommands, buildCheckFileCommands } from './argo-cd.ts'
 import { assertFound, type EtcdContext, testHashInManifests } from './checks.ts'
 import { readFields } from './lock.ts'
 
@@ -32,13 +32,9 @@ export interface InstallerParts {
   /** Verbs by resource. */
   readonly rights: Readonly<Record<string, string>>
   readonly checksBeforeLock: readonly PrintedCommand[]
-  /** Both scripts run these checks before they delete etcd, and again before the unlock. */
-  readonly pause: Readonly<Record<'functions' | 'checks', readonly PrintedCommand[]>>
   /** Set if the script deploys the new values itself. */
   readonly deployment?: { readonly command: PrintedCommand; readonly isDoneTest: PrintedCommand }
 }
-
-const noPause = { functions: [], checks: [] }
 
 export function buildInstallerParts(rebuild: Rebuild): InstallerParts {
   const { from, installer } = rebuild
@@ -53,21 +49,11 @@ export function buildInstallerParts(rebuild: Rebuild): InstallerParts {
     const parts = buildHelmParts(rebuild)
     return { ...parts, checksBeforeLock: [...ownerChecks, ...parts.checksBeforeLock] }
   }
-  if (installer.tool !== 'argo-cd')
-    return { functions: [], rights: {}, checksBeforeLock: ownerChecks, pause: noPause }
-  return {
-    functions: [],
-    rights: {},
-    checksBeforeLock: [
-      ...ownerChecks,
-      ...buildCheckApplicationCommands(from, installer),
-      ...buildCheckFileCommands(installer),
-    ],
-    pause: {
-      functions: [defineShellFunction('check_pause', buildCheckPauseCommand(installer))],
-      checks: [shellCode`check_pause`],
-    },
-  }
+  const argoChecks =
+    installer.tool === 'argo-cd'
+      ? [...buildCheckApplicationCommands(from, installer), ...buildCheckFileCommands(installer)]
+      : []
+  return { functions: [], rights: {}, checksBeforeLock: [...ownerChecks, ...argoChecks] }
 }
 
 /** Another installer would bring the old values back. The patterns match its marks and field managers. */
@@ -135,7 +121,6 @@ function buildHelmParts({ to, valuesFile }: Rebuild): InstallerParts {
         'the last deployment has not succeeded. Finish it, or roll it back.',
       ),
     ],
-    pause: noPause,
     deployment: { command: shellCode`deploy`, isDoneTest: shellCode`is_deployed` },
   }
 }

@@ -15,6 +15,7 @@ import { getDeployedEtcdAccess, selectEtcdMember } from '../etcd-access.ts'
 import { buildEtcdBackupScript, listMemberClaims } from '../etcd.ts'
 import { buildWaitForRolloutCommand } from '../procedure.ts'
 import { buildRetainVolumesCommands } from '../workload-volumes.ts'
+import { buildPauseChecks } from './argo-cd.ts'
 import * as checks from './checks.ts'
 import {
   buildCheckNoBackupCommands,
@@ -39,6 +40,7 @@ export function buildRebuildScript(rebuild: Rebuild): PrintedCommand | null {
   const restore = members.buildSnapshotRestore(to)
   if (!restore) return null
   const installer = buildInstallerParts(rebuild)
+  const pause = buildPauseChecks(rebuild.installer)
   const checkPlannedValues = [
     shellCode`read_values`,
     buildShellAssertion(
@@ -63,7 +65,7 @@ export function buildRebuildScript(rebuild: Rebuild): PrintedCommand | null {
     defineSaveSnapshot(from),
     defineShellFunction('unpack_snapshot', ...restore.unpackCommands),
     ...installer.functions,
-    ...installer.pause.functions,
+    ...pause.functions,
     lock.buildNoteGenerationCommand(from),
     ...lock.buildFindLastRunCommands(from),
     ...checks.buildReadBuiltForCommands(from, to),
@@ -72,7 +74,7 @@ export function buildRebuildScript(rebuild: Rebuild): PrintedCommand | null {
       ...buildFinishLateCommands(to, installer),
     ),
     ...statefulSet.buildReadManagersCommands(from),
-    ...installer.pause.checks,
+    ...pause.checks,
     ...checks.buildCheckRightsCommands(from, installer.rights),
     ...checks.buildCheckClassCommands(to),
     runIf(shellCode`test -z "$last_run"`, ...buildCheckAndLockCommands(rebuild, installer, restore.dryRun)),
@@ -113,7 +115,7 @@ export function buildRebuildScript(rebuild: Rebuild): PrintedCommand | null {
       'something has changed the new etcd. Run the block again, or go back.',
     ),
     ...checkPlannedValues,
-    ...installer.pause.checks,
+    ...pause.checks,
     ...buildUnlockCommands(to),
     shellCode`echo 'Unlocked: etcd has all data. The new values must be deployed next. Do not deploy the old ones, or roll back.'`,
     ...buildFinishCommands(to, installer),

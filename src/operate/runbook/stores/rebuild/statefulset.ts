@@ -1,16 +1,11 @@
+import { escapeAsUnicode } from '../../../../core/text/basics.ts'
 import type { JsonObject } from '../../../../core/text/json.ts'
-import {
-  buildShellCommand,
-  type PrintedCommand,
-  type ShellOption,
-  wordWithShellVariables,
-} from '../../../../core/text/shell/command.ts'
+import { type PrintedCommand, wordWithShellVariables } from '../../../../core/text/shell/command.ts'
 import {
   assignShellVariable,
   buildLoopOverWords,
   buildShellAssertion,
   defineShellFunction,
-  pipeCommands,
   shellCode,
 } from '../../../../core/text/shell/compose.ts'
 import { read } from '../../../../core/text/values/tree.ts'
@@ -18,7 +13,7 @@ import { buildGetIfExistsCommand, isReleaseKnownToHelm, kubectl } from '../../wr
 import { buildDryRunRequest, type DryRun, dryRunOption } from '../dry-run/dry-run.ts'
 import { buildPrintClaimUsageCommand } from '../dry-run/freed-quota.ts'
 import { listMemberClaims } from '../etcd.ts'
-import { buildCreateObjectCommand } from '../procedure.ts'
+import { buildCreateObjectCommand, buildSendObjectCommand } from '../procedure.ts'
 import type { EtcdContext } from './checks.ts'
 import { readFields } from './lock.ts'
 
@@ -47,10 +42,7 @@ export function declareStatefulSet(variable: EtcdVariable, context: EtcdContext)
  * placeholder NAME, which is also the name of a variable in etcd's pod.
  */
 const escapeJson = (json: string): string =>
-  json.replaceAll(
-    /[^ -~]|#|(?<=\$\()N(?=AME\))|(?<="name":")N(?=AME",)/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
+  json.replaceAll(/[^ -~]|#|(?<=\$\()N(?=AME\))|(?<="name":")N(?=AME",)/g, escapeAsUnicode)
 
 /** No deployment follows the way back, and Helm must still know the object as its own. */
 function addHelmOwner(context: EtcdContext): JsonObject {
@@ -66,17 +58,6 @@ function addHelmOwner(context: EtcdContext): JsonObject {
   }
   return { ...object, metadata: { ...metadata, labels, annotations } }
 }
-
-const sendObject = (
-  context: EtcdContext,
-  variable: string,
-  verb: string,
-  ...options: readonly ShellOption[]
-) =>
-  pipeCommands(
-    buildShellCommand('printf', '%s', wordWithShellVariables(`$${variable}`)),
-    kubectl(context, verb, ...options, ['--filename', '-']),
-  )
 
 /**
  * Sets `$managers` to lines such as `Apply,helm`. They come from the headless Service, which no script
@@ -110,10 +91,10 @@ export const buildApplyCommands = (
 ): readonly PrintedCommand[] => [
   shellCode`manager=$(echo "$managers" | tail -n 1)`,
   shellCode`case "$manager" in Apply,*) server_side=true ;; *) server_side=false ;; esac`,
-  sendObject(
+  buildSendObjectCommand(
     context,
-    variable,
     'apply',
+    wordWithShellVariables(`$${variable}`),
     ['--field-manager', wordWithShellVariables('${manager#*,}')],
     ['--server-side', wordWithShellVariables('$server_side')],
   ),
@@ -152,7 +133,7 @@ export const defineComparison = (context: EtcdContext): readonly PrintedCommand[
     'runs_as',
     // `set -e` has no effect in a condition.
     shellCode`${readFields(context, 'found', comparedFields, context.deployedEtcd.kindAndName)} || exit 1`,
-    shellCode`wanted=$(${sendObject(context, '1', 'replace', dryRunOption, ['--output', `jsonpath=${comparedFields}`])} 2>| "$work/error") &&`,
+    shellCode`wanted=$(${buildSendObjectCommand(context, 'replace', wordWithShellVariables('$1'), dryRunOption, ['--output', `jsonpath=${comparedFields}`])} 2>| "$work/error") &&`,
     shellCode`test "$wanted" = "$found"`,
   ),
   defineShellFunction(
@@ -175,9 +156,9 @@ export function buildObjectsDryRun(from: EtcdContext, to: EtcdContext): DryRun {
   const oldClaims = listMemberClaims(from.deployedEtcd).map((claim) => `pvc/${claim}`)
   return {
     commands: [
-      ...['old_etcd', 'new_etcd'].map((variable) =>
+      ...['$old_etcd', '$new_etcd'].map((variable) =>
         buildDryRunRequest(
-          sendObject(from, variable, 'create', dryRunOption),
+          buildCreateObjectCommand(from, wordWithShellVariables(variable), dryRunOption),
           shellCode`echo count/statefulsets.apps=1`,
         ),
       ),

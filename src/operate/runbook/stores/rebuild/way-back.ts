@@ -10,6 +10,7 @@ import {
 } from '../../../../core/text/shell/compose.ts'
 import { buildWaitForRolloutCommand } from '../procedure.ts'
 import { buildReserveVolumeCommands } from '../workload-volumes.ts'
+import { buildPauseChecks } from './argo-cd.ts'
 import { defineReadValues, type EtcdContext } from './checks.ts'
 import {
   buildRenameClaimCommands,
@@ -21,7 +22,7 @@ import {
   volume,
   waitForOldVolumes,
 } from './functions.ts'
-import { buildInstallerParts, type Rebuild } from './installers.ts'
+import type { Rebuild } from './installers.ts'
 import * as lock from './lock.ts'
 import { buildSnapshotRestore, defineReadMember, hasDataTest } from './members.ts'
 import * as statefulSet from './statefulset.ts'
@@ -30,11 +31,10 @@ import * as statefulSet from './statefulset.ts'
 // members. It needs the final snapshot only if their data has changed.
 
 /** Returns null if the Runbook has no restore for the old values. */
-export function buildWayBackScript(rebuild: Rebuild): PrintedCommand | null {
-  const { from, to } = rebuild
+export function buildWayBackScript({ from, to, installer }: Rebuild): PrintedCommand | null {
   const restore = buildSnapshotRestore(from)
   if (!restore) return null
-  const { pause } = buildInstallerParts(rebuild)
+  const pause = buildPauseChecks(installer)
   return runWithWorkFolder(
     statefulSet.declareStatefulSet('old_etcd', from),
     ...defineSharedFunctions(from),
