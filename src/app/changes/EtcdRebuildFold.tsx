@@ -78,6 +78,8 @@ function planRebuild({ analysis, config, fileChange }: EtcdRebuildFoldProps): Et
   const installer = installerInFiles ?? input.installer
   const text = t`The rebuild deploys this file, which has all values, including any passwords. Save it in the directory in which you run the commands.`
   const editInstructions = listValueInstructions(input.runningRelease.overrides, input.newRelease.overrides)
+  const imported = fileChange?.clusterPlans[0]?.cluster.importedRelease
+  const isVersionOpen = Boolean(imported?.installer) && imported?.exactChartVersion === null
   return planEtcdRebuild(
     {
       ...input,
@@ -85,6 +87,6 @@ function planRebuild({ analysis, config, fileChange }: EtcdRebuildFoldProps): Et
       hasInstallerFile: fileChange !== null,
       buildSaveFilesBlocks: () => [{ kind: 'text', text }],
     },
-    { hasMissingValues: analysis.hasMissingValues, valuesFileName, editInstructions },
+    { hasMissingValues: analysis.hasMissingValues, valuesFileName, editInstructions, isVersionOpen },
   )
 }

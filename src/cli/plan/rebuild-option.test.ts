@@ -84,6 +84,16 @@ test('without a rebuild, another class still has its way through a second virtua
   expect(text).not.toMatch(/rebuild of etcd can/i)
 })
 
+const withImage = (count: number, image: object) => etcd({ ...members(count), image })
+const pinned = 'version = "0.36.1"'
+const helmReleaseResource = (count: number, version: string) => `resource "helm_release" "shop" {
+  name = "shop"
+  repository = "https://charts.loft.sh"
+  chart = "vcluster"
+  ${version}
+  values = [${JSON.stringify(etcd(members(count)))}]
+}
+`
 const [four, three] = [etcd(members(4)), etcd(members(3))]
 const withoutClaims = claim({ enabled: false })
 
@@ -92,6 +102,12 @@ test.each([
   ['Terraform', four, three, '--installer=terraform'],
   ['exactly half of the members', four, etcd(members(2))],
   ['Kubernetes 1.27', four, three, '--kube-version=1.27'],
+  [
+    'a registry with an IP address',
+    withImage(4, { registry: '192.168.1.10:5000' }),
+    withImage(3, { registry: '192.168.1.10:5000' }),
+  ],
+  ['a helm_release with an exact version', helmReleaseResource(4, pinned), helmReleaseResource(3, pinned)],
   ['an earlier patch release that we have seen', four, three, '--from-chart=0.36.0'],
   ['a secret outside etcd', four, etcd(members(3), { statefulSet: secretVariable })],
   ['a new ConfigMap that etcd does not mount', four, etcd(withMount, {}, configMap('other'))],
@@ -120,6 +136,8 @@ test.each([
     etcd(members(3), {}, { telemetry: { machineID: '${var.id}' } }),
     '--installer=terraform',
   ],
+  ['etcd 3.7', ...[4, 3].map((count) => withImage(count, { registry: '10.0.1.5:5000', tag: '3.7' }))],
+  ['Set version', helmReleaseResource(4, pinned), helmReleaseResource(3, '')],
   ['--charts', four, three, '--from-chart=0.37.2'],
   ['etcd 3.7', ...[4, 3].map((count) => etcd({ ...members(count), image: { tag: '3.7.1-0' } }))],
   ['Kubernetes 1.27', four, three, '--kube-version=1.26'],

@@ -36,12 +36,19 @@ interface RebuildOptions {
   readonly valuesFileName?: string
   /** How to change the files of another installer, if none of them has the new values yet. */
   readonly editInstructions?: readonly string[]
+  /** The installer's file has a range, a variable or nothing as the version of the chart. */
+  readonly isVersionOpen?: boolean
 }
 
 /** Returns null if the change is not one that a rebuild makes. */
 export function planEtcdRebuild(
   input: PlanInput,
-  { hasMissingValues = false, valuesFileName = '', editInstructions = [] }: RebuildOptions = {},
+  {
+    hasMissingValues = false,
+    valuesFileName = '',
+    editInstructions = [],
+    isVersionOpen = false,
+  }: RebuildOptions = {},
 ): EtcdRebuild | null {
   const { runningRelease, newRelease } = input
   // Every plan asks, so the effects are listed again only where they can matter.
@@ -60,6 +67,11 @@ export function planEtcdRebuild(
 
   const errors = findErrorsNotInRunningRelease(input, newRelease).map(({ message }) => message)
   const obstacles = [...knownObstacles, ...errors, ...(input.migrationMessages ?? [])]
+  // Helm's command names the version, and Argo CD is asked for it before the sync.
+  if (isVersionOpen && input.installer.tool === 'terraform')
+    obstacles.push(
+      t`Set version of the helm_release to ${runningRelease.catalog.chartVersion}, or Terraform may also upgrade the chart.`,
+    )
   if (obstacles.length > 0) return { isPossible: false, obstacles }
 
   const userFile = input.files?.newStateFile

@@ -42,7 +42,7 @@ export function readKubernetesTag(release: RenderedRelease): string {
 }
 
 /** Returns the tag of deployed etcd, such as `3.6.4-0`. It is empty without deployed etcd. */
-export function readEtcdTag(release: RenderedRelease): string {
+export function readEtcdTag(release: Pick<RenderedRelease, 'manifests'>): string {
   return readImageTag(findEtcdImage(release))
 }
 
@@ -133,7 +133,7 @@ function findKubernetesImage(release: RenderedRelease): string {
   return findImageByContainerNames(findReleaseObjects(release).controlPlane, kubernetesInitContainerNames)
 }
 
-function findEtcdImage(release: RenderedRelease): string {
+function findEtcdImage(release: Pick<RenderedRelease, 'manifests'>): string {
   return findImageByContainerNames(findReleaseObjects(release).etcd, ['etcd'])
 }
 

@@ -65,7 +65,7 @@ export interface ReleaseObjects {
   readonly service: JsonObject | null
 }
 
-export const findReleaseObjects = ({ manifests }: RenderedRelease): ReleaseObjects => ({
+export const findReleaseObjects = ({ manifests }: Pick<RenderedRelease, 'manifests'>): ReleaseObjects => ({
   controlPlane: findControlPlaneWorkload(manifests),
   etcd: findEtcdWorkload(manifests),
   service: findRenderedObject(manifests, 'service.yaml'),

@@ -4,12 +4,13 @@ import { hasDefect } from '../../../chart/facts/defects.ts'
 import { isOlderKubernetesVersion } from '../../../chart/facts/platform.ts'
 import type { Config, InstallerDetails } from '../../../config.ts'
 import type { InstallerId } from '../../../tool-names.ts'
+import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import { findPlaceholderPaths, isRenderedByChart } from '../../../text/values/placeholders.ts'
 import { formatPath, read, splitDottedPath } from '../../../text/values/tree.ts'
 import { hasMoreInputs } from '../../assumptions/assume.ts'
 import { findDataLocation } from '../../topology/data-location.ts'
 import { findEtcdWorkload } from '../../topology/workloads.ts'
-import { parseMinorAndPatch } from '../release-versions.ts'
+import { readEtcdTag } from '../release-versions.ts'
 import type { RenderedRelease } from '../rendered-release.ts'
 
 // What rules out every rebuild of a release's etcd, whatever the change is. A text that names the rebuild
@@ -42,7 +43,9 @@ export function listRebuildLimits(
       t`The rebuild needs a release that you deploy with Helm, Argo CD or Terraform, from the packaged vCluster chart.`,
     )
   else if (installer.tool === 'helm' && hasMoreInputs(installer))
-    limits.push(t`With Helm, the rebuild needs all values in one values file.`)
+    limits.push(
+      t`With Helm, the rebuild needs one values file that you pass to Helm yourself, without Helmfile, variables or further options.`,
+    )
   // Helm's dry run would show other values before the lock. Argo CD and Terraform show them too late.
   const placeholder =
     installer.tool !== 'helm' &&
@@ -58,8 +61,7 @@ export function listRebuildLimits(
   if (hasDefect(chartVersion, 'hash-of-private-nodes-only')) limits.push(describeUselessHash())
   if (isOlderKubernetesVersion(kubeVersion, firstKubeVersionWithGates))
     limits.push(t`The rebuild needs Kubernetes ${firstKubeVersionWithGates} or later on the host cluster.`)
-  const etcdImage = read.string(findEtcdWorkload(release.manifests)?.containers[0], ['image'])
-  if ((parseMinorAndPatch(etcdImage)?.minor ?? 0) > lastRebuiltEtcdMinor)
+  if ((parseMinorNumber(readEtcdTag(release)) ?? 0) > lastRebuiltEtcdMinor)
     limits.push(t`The rebuild cannot verify the data of etcd 3.7 or later.`)
   if (!hasChartsOwnClaims(release))
     limits.push(
