@@ -118,9 +118,14 @@ function formatSeveritySections(
 function formatFinding({ finding, span, file }: LocatedFinding, { verbose }: ReportOptions): string {
   const { severity, rule, message, fix, why } = finding
   const mainLine = `${toPrintableLine(file)}:${span.startLine}:${span.startColumn} ${severity} ${rule} ${toPrintableLine(message)}\n`
-  if (!verbose) return mainLine
+  const linesToAdd =
+    fix?.linesToAdd
+      ?.split('\n')
+      .map((line) => `    ${line}\n`)
+      .join('') ?? ''
+  if (!verbose) return mainLine + linesToAdd
   const fixLine = fix ? `    fix (${fix.kind}): ${toPrintableLine(fix.title)}\n` : ''
-  return `${mainLine}${fixLine}    why: ${toPrintableLine(why)}\n`
+  return `${mainLine}${fixLine}${linesToAdd}    why: ${toPrintableLine(why)}\n`
 }
 
 /** Lists the commands with which the user can check that the host cluster has what the values need. */

@@ -240,6 +240,8 @@ export interface Fix {
   readonly shortTitle?: string
   /** A risk that the diff does not show. The page then asks first, even if the fix only adds something. */
   readonly caution?: string | undefined
+  /** For a fix that only this risk keeps from being safe: its new lines, to add by hand. */
+  readonly linesToAdd?: string
   readonly patch: ConfigPatch
 }
 
