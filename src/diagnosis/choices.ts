@@ -196,7 +196,10 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
 /**
  * Returns the names that replace `$VC` and `$NS` in a command. An unknown name becomes `NAME` or `NAMESPACE`.
  */
-function resolveReleaseNames({ name, namespace }: NonNullable<DiagnosisInput['release']>): PlaceholderValues {
+function resolveReleaseNames(
+  { name, namespace }: NonNullable<DiagnosisInput['release']>,
+  values: DiagnosisInput['values'],
+): PlaceholderValues {
   // Other placeholders come from the object that a pasted error is about. No error has been pasted yet.
   const unknownObject: SubjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
   return resolvePlaceholderValues({
@@ -205,6 +208,7 @@ function resolveReleaseNames({ name, namespace }: NonNullable<DiagnosisInput['re
     cluster: name === undefined ? null : { name, namespace },
     // This is the source of `$NS`, which may be known although the name is not.
     namespace,
+    values,
   })
 }
 
@@ -215,8 +219,9 @@ function resolveReleaseNames({ name, namespace }: NonNullable<DiagnosisInput['re
 export function listSymptomChoices(
   release: NonNullable<DiagnosisInput['release']> = {},
   deploymentMode: DeploymentMode | null = null,
+  values: DiagnosisInput['values'] = null,
 ): readonly SymptomChoice[] {
-  const names = resolveReleaseNames(release)
+  const names = resolveReleaseNames(release, values)
   return symptomChoiceGroups.flatMap((group) =>
     group.choices
       .filter((choice) => isPossibleInMode(choice, deploymentMode))
@@ -239,8 +244,9 @@ export function findChoicesMatchingDescription(
   description: string,
   release: DiagnosisInput['release'],
   deploymentMode: DeploymentMode | null,
+  values: DiagnosisInput['values'] = null,
 ): readonly SymptomChoice[] {
-  const possibleChoices = listSymptomChoices(release, deploymentMode)
+  const possibleChoices = listSymptomChoices(release, deploymentMode, values)
   return rankChoiceIds(description)
     .map((id) => possibleChoices.find((choice) => choice.id === id))
     .filter((choice) => choice !== undefined)

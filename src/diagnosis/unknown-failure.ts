@@ -103,7 +103,12 @@ function suggestSymptomChoices({
 }: ParsedDiagnosisInput): readonly SymptomChoice[] {
   const { evidence, deploymentMode } = outputWithClusters
   if (!isFreeOfProgramOutput(evidence)) return []
-  return findChoicesMatchingDescription(evidence.messageLines.join(' '), input.release, deploymentMode)
+  return findChoicesMatchingDescription(
+    evidence.messageLines.join(' '),
+    input.release,
+    deploymentMode,
+    input.values,
+  )
 }
 
 /**

@@ -158,7 +158,8 @@ function adaptStep(step: RepairStep, situation: ErrorSituation): RepairStep | nu
 }
 
 /** Matches the templates that also work for the Docker driver, if `--driver` is changed. */
-const helmDriverCommandPattern = /^vcluster (?<verb>connect|resume) \$VC --driver=helm --namespace=\$NS$/
+const helmDriverCommandPattern =
+  /^vcluster (?<verb>connect|resume) \$VC --driver=helm --namespace=\$NS(?: --)?$/
 /** Matches what comes before `kubectl` in `vcluster connect $VC -- kubectl get pods`. */
 const connectPrefixPattern = /^vcluster connect .*? -- /
 /** Matches the commands that manage a release on a host cluster, or its etcd. */

@@ -82,7 +82,13 @@ function convertInconclusive(diagnosis: InconclusiveDiagnosis, report: Diagnosis
 
 /** Lists the symptoms from which the user can choose. The output has them if no message was recognised. */
 function buildSymptomsField({ input }: DiagnosisReport) {
-  return { symptoms: listSymptomChoices(input.release, detectDeploymentModeFromValues(input.values ?? {})) }
+  return {
+    symptoms: listSymptomChoices(
+      input.release,
+      detectDeploymentModeFromValues(input.values ?? {}),
+      input.values,
+    ),
+  }
 }
 
 /**

@@ -148,7 +148,10 @@ function simulatePods(
   const failure = readNodeFailure(installation.nodes, options)
   const rows = buildFailureTable(installation)
   const explicitNames = getExplicitReleaseNames(loadedRelease)
-  const podsReport = buildPodsReport(installation, rows, failure, explicitNames)
+  const podsReport = buildPodsReport(installation, rows, failure, {
+    ...explicitNames,
+    values: config.overrides,
+  })
   const failedNodes = installation.nodes.filter(({ name }) => podsReport.off?.nodes.includes(name))
   const running = describeRunningPlacement(
     hostFacts,

@@ -13,12 +13,12 @@ import {
   type Pod,
   listRecoverySteps,
   simulateUpgradeOfAllNodes,
+  type StatedRelease,
   summariseResilience,
   describeHostAssumptions,
 } from '../../core/cluster/failures/index.ts'
 import type * as Api from '../api.d.ts'
 import type { NodeFailure } from './node-failure.ts'
-import type { Release } from '../../core/index.ts'
 
 // Builds the result of `whatif` for a virtual cluster whose pods run on a host cluster. The result is printed
 // as JSON. So its short field names are published, and cannot change.
@@ -102,7 +102,7 @@ export function buildPodsReport(
   installation: InstallationModel,
   usualFailures: readonly FailureTableRow[],
   requestedFailure: NodeFailure | null,
-  release: Partial<Release>,
+  release: StatedRelease,
 ): PodsReport {
   const pods = placePods(installation.nodes, installation.workloads)
   return {
@@ -119,7 +119,7 @@ export function buildPodsReport(
 function reportRequestedFailure(
   installation: InstallationModel,
   failure: NodeFailure,
-  release: Partial<Release>,
+  release: StatedRelease,
 ): RequestedFailureReport {
   return {
     nodes: listFailedNodes(failure),
@@ -133,7 +133,7 @@ function reportRequestedFailure(
 function reportNodeUpgrade(
   installation: InstallationModel,
   pods: readonly Pod[],
-  release: Partial<Release>,
+  release: StatedRelease,
 ): NodeUpgradeReport {
   // The simulation treats an upgrade of all nodes as one more kind of failure.
   const upgradeFailure: Failure = { kind: 'upgrade' }

@@ -64,6 +64,7 @@ export function resolvePlaceholdersForCause(
     // If the text shows several clusters, those details could belong to the wrong cluster.
     evidence: hasSeveralClusters ? undefined : parsedText,
     values: input.values,
+    areValuesOfOtherCluster: diagnosedCluster.mayDifferFromRequested,
     chartVersion: input.chartVersion,
     usesOtherChart: identifyReleaseChart(investigation) === 'other',
     settingPathInMessage: settingPath?.join('.'),

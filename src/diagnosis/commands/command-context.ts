@@ -23,8 +23,10 @@ import {
   getDefaultEtcdAccess,
   selectEtcdMember,
 } from '../../operate/runbook/stores/etcd-access.ts'
+import { connectByForwardingCommand } from '../symptoms/commands.ts'
 import { keepIfValidWord } from './command-words.ts'
 import { showLogPseudoCommand } from './template-words.ts'
+import { listServerOptions } from '../../core/cluster/topology/network/connect.ts'
 
 // The symptom tables contain command templates, such as `kubectl logs $POD --namespace=$NS`. This file turns
 // them into real commands for the user's installation. `$POD` is the faulty pod, `$VC` the release name, and
@@ -97,12 +99,24 @@ export function fillCommandTemplate(
 ): PrintedCommand {
   const [program = ''] = splitShellWords(template)
   const contextOptionName = kubeContextOptionsByProgram[program]
-  const extraOptions: ShellOption[] = []
+  const connection = adaptToExportedServer(template, names)
+  const extraOptions = [...connection.options]
   if (contextOptionName !== undefined && kubeContext !== undefined) {
     extraOptions.push([contextOptionName, sanitizeKubeContext(kubeContext)])
   }
-  const templateWithSelectors = replaceUnknownNamesWithSelectors(template, names)
+  const templateWithSelectors = replaceUnknownNamesWithSelectors(connection.template, names)
   return parseTemplate(templateWithSelectors, (word) => fillNamePlaceholders(word, names), extraOptions)
+}
+
+function adaptToExportedServer(
+  template: string,
+  { VC: name, NS: namespace, values }: PlaceholderValues,
+): { readonly template: string; readonly options: readonly ShellOption[] } {
+  if (!template.startsWith('vcluster connect $VC --driver=helm')) return { template, options: [] }
+  const runsCommand = splitShellWords(template).includes('--')
+  const options = listServerOptions({ name, namespace, values }, { runsCommand })
+  const needsExample = template === connectByForwardingCommand && options.length > 0
+  return { template: needsExample ? `${template} kubectl get namespaces` : template, options }
 }
 
 /**

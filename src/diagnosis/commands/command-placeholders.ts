@@ -52,6 +52,8 @@ export interface PlaceholderValues extends Readonly<Record<PlaceholderName, stri
   readonly volumeClaims: readonly string[]
   /** A broken and a healthy pod of etcd. Each is null if the output does not show one. */
   readonly etcdPods: { readonly broken: string | null; readonly healthy: string | null }
+  /** The user's values, which decide how `vcluster connect` reaches `$VC`; empty if they are unknown. */
+  readonly values: JsonObject
 }
 
 export type FaultyComponent = 'control-plane' | 'etcd' | 'coredns' | 'workload'
@@ -67,6 +69,7 @@ export interface PlaceholderSources {
   readonly evidence?: ParsedOutput | undefined
   /** The user's Helm values. */
   readonly values?: JsonObject | null
+  readonly areValuesOfOtherCluster?: boolean
   readonly chartVersion?: string | undefined
   /** The release uses another chart, so a chart version in the output may not be that of vCluster. */
   readonly usesOtherChart?: boolean
@@ -111,6 +114,7 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
     VERSION: findChartVersion(sources) ?? 'VERSION',
     SETTING: sources.settingPathInMessage ?? 'a setting',
     podComponent: findPodComponent(sources),
+    values: sources.areValuesOfOtherCluster ? {} : (sources.values ?? {}),
     volumeClaims,
     etcdPods: findEtcdPodsByHealth(etcdStatefulSet, podToRepair, sources),
   }

@@ -1,4 +1,4 @@
-import { buildSyncerLogCommand } from './commands.ts'
+import { connectCommand, buildSyncerLogCommand } from './commands.ts'
 import { settingEquals, settingIsEmpty, settingIsSet } from './shared-conditions.ts'
 import type { LogSource, RepairStep, Symptom } from './symptom.ts'
 
@@ -9,8 +9,6 @@ const maxGapLength = 200
 
 /** The programs with which people and pipelines connect to a cluster. `cli` is the vCluster CLI. */
 const clientPrograms: readonly LogSource[] = ['kubectl', 'cli', 'argo-cd', 'flux', 'helm']
-
-const connectCommand = 'vcluster connect $VC --driver=helm --namespace=$NS'
 
 const connectAgainStep: RepairStep = {
   text: 'Connect again, which creates a new kubeconfig.',
@@ -268,7 +266,12 @@ export const authenticationSymptoms: readonly Symptom[] = [
         requiredConditions: [settingIsSet('exportKubeConfig.server')],
         checkCommand: 'helm get values $VC --namespace=$NS',
         outputIfConfirmed: 'exportKubeConfig.server has the address in the message.',
-        steps: [{ text: 'Pass the address with --server, which needs no port.' }],
+        steps: [
+          { text: 'Pass the address with --server, which needs no port.' },
+          {
+            text: 'If your computer cannot reach that address, put a command after --, and pass --server=https://localhost:18443 and --local-port=18443.',
+          },
+        ],
       },
     ],
   },

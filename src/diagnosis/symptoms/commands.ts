@@ -23,9 +23,14 @@ export function buildLogTemplate(
 export const buildSyncerLogCommand = (selection: LogSelection = {}): string =>
   buildLogTemplate('--selector=app=vcluster,release=$VC', { container: 'syncer', ...selection })
 
+/** `fillCommandTemplate` adds the options that an exported server needs. */
+export const connectCommand = 'vcluster connect $VC --driver=helm --namespace=$NS'
+
+/** Avoids the exposed address. If the values export a server, only an inner command can, so it gets one. */
+export const connectByForwardingCommand = `${connectCommand} --`
+
 /** Makes a command run against the API server of the virtual cluster. */
-export const wrapInVclusterConnect = (command: string): string =>
-  `vcluster connect $VC --driver=helm --namespace=$NS -- ${command}`
+export const wrapInVclusterConnect = (command: string): string => `${connectCommand} -- ${command}`
 
 export const restartControlPlaneCommand =
   'kubectl rollout restart statefulset,deployment --selector=app=vcluster,release=$VC --namespace=$NS'

@@ -1,4 +1,10 @@
-import { wrapInVclusterConnect, buildSyncerLogCommand, hostlessLogCommandMarker } from './commands.ts'
+import {
+  connectByForwardingCommand,
+  connectCommand,
+  wrapInVclusterConnect,
+  buildSyncerLogCommand,
+  hostlessLogCommandMarker,
+} from './commands.ts'
 import { settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { LogSource, Symptom } from './symptom.ts'
 
@@ -6,8 +12,6 @@ import type { LogSource, Symptom } from './symptom.ts'
 
 /** The programs with which people and pipelines connect to a cluster. `cli` is the vCluster CLI. */
 const clientPrograms: readonly LogSource[] = ['kubectl', 'cli', 'argo-cd', 'flux', 'helm']
-
-const connectCommand = 'vcluster connect $VC --driver=helm --namespace=$NS'
 
 /** Matches `09:00:00 fatal Get "https://10.0.0.1:6443/version": dial tcp 10.0.0.1:6443: i/o timeout`. */
 const cliRequestFailedPattern =
@@ -203,7 +207,7 @@ export const connectionSymptoms: readonly Symptom[] = [
           },
           {
             text: 'For a virtual cluster, connect through your computer, or set exportKubeConfig.server to such an address.',
-            commands: [connectCommand],
+            commands: [connectByForwardingCommand],
           },
         ],
       },

@@ -1,4 +1,4 @@
-import { wrapInVclusterConnect } from './commands.ts'
+import { connectByForwardingCommand, connectCommand, wrapInVclusterConnect } from './commands.ts'
 import {
   componentOutsideVcluster,
   componentsInAndOutsideVcluster,
@@ -11,11 +11,9 @@ import type { RepairStep, Symptom } from './symptom.ts'
 // The known messages that appear when a feature of a running virtual cluster fails, such as joining a node,
 // metrics or `kubectl exec`.
 
-const connectCommand = 'vcluster connect $VC --driver=helm --namespace=$NS'
-
 const connectWithoutNodePortStep: RepairStep = {
   text: 'Connect without the NodePort.',
-  commands: [connectCommand],
+  commands: [connectByForwardingCommand],
 }
 
 const podWithoutNodePattern = /\bpod \S+ does not have a host assigned/
@@ -278,7 +276,7 @@ export const runningClusterSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Use vcluster connect for these commands, or a load balancer that forwards TCP.',
-            commands: [connectCommand],
+            commands: [connectByForwardingCommand],
           },
         ],
       },

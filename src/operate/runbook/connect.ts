@@ -1,10 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import { isEnabledWithExampleHostname } from '../../core/cluster/topology/missing-values.ts'
 import { getDnsLocation, getCorednsLabels } from '../../core/cluster/topology/workloads.ts'
-import {
-  buildConnectCommand,
-  buildWorkerTokenCommand,
-} from '../../core/exchange/installers/shared/commands.ts'
+import { buildWorkerTokenCommand } from '../../core/exchange/installers/shared/commands.ts'
 import { buildDnsRecordSteps } from '../../core/exchange/installers/shared/dns-record.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import {
@@ -27,6 +24,7 @@ import {
 } from './runbook-context.ts'
 import { kubectl, type RunbookBlock, type RunbookSection, runbookBlock } from './write.ts'
 import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
+import { buildConnectCommand, describeConnect } from '../../core/cluster/topology/network/connect.ts'
 
 // The runbook's sections on reaching the API server of a virtual cluster: its DNS record, connecting to it,
 // and joining private nodes.
@@ -49,10 +47,7 @@ export function buildConnectSection(context: RunbookContext): RunbookSection {
     id: 'connect',
     title: t`Connect`,
     blocks: [
-      runbookBlock.command(
-        buildConnectCommand(context.config),
-        t`If the command keeps running, it is forwarding a port: leave it open, and continue in a second terminal.`,
-      ),
+      runbookBlock.command(buildConnectCommand(context.config), describeConnect(context.config)),
       runbookBlock.command(
         buildShellCommand('kubectl get', 'namespaces'),
         t`You should see the namespaces of the virtual cluster. kubectl now uses the virtual cluster; vcluster disconnect switches back. All other commands in this runbook are for the host cluster.`,

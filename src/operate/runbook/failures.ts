@@ -6,7 +6,6 @@ import {
   buildInstallationModel,
   summariseResilience,
 } from '../../core/cluster/failures/index.ts'
-import { helmDriverOption } from '../../core/exchange/installers/shared/commands.ts'
 import {
   buildShellCommand,
   commandAfterDoubleDash,
@@ -16,6 +15,7 @@ import { declarePlaceholderVariable } from '../../core/text/shell/compose.ts'
 import { buildDeleteLeaderCommands } from './fail-over.ts'
 import type { RunbookContext } from './runbook-context.ts'
 import { type RunbookBlock, kubectl, type RunbookSection, runbookBlock } from './write.ts'
+import { listConnectArguments } from '../../core/cluster/topology/network/connect.ts'
 
 // The runbook's section "When something fails": a table of failures and their effects, the same as in the
 // wizard's diagram, and the steps for failures that need manual help.
@@ -85,19 +85,13 @@ function explainDeadNode(): readonly RunbookBlock[] {
 
 function explainPendingConnect({ controlPlane, config }: RunbookContext): readonly RunbookBlock[] {
   if (controlPlane.replicas < 2) return []
-  const { name, namespace } = config.release
+  const target = { ...config.release, values: config.overrides }
   // The inner command leaves kubectl on the host cluster, where the later commands must run.
+  const command = commandAfterDoubleDash('kubectl', 'get', 'namespaces')
   return [
     runbookBlock.introduction(describePendingConnect()),
     runbookBlock.command(
-      buildShellCommand(
-        'vcluster connect',
-        name,
-        ['--namespace', namespace],
-        helmDriverOption,
-        ['--pod', 'POD'],
-        commandAfterDoubleDash('kubectl', 'get', 'namespaces'),
-      ),
+      buildShellCommand('vcluster connect', ...listConnectArguments(target, ['--pod', 'POD'], command)),
     ),
   ]
 }

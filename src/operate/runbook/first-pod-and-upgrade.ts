@@ -1,13 +1,13 @@
 import { t } from '../../i18n/index.ts'
 import { getConfiguredInstaller } from '../../core/exchange/installers/tools.ts'
 import { type PrintedCommand, commandAfterDoubleDash } from '../../core/text/shell/command.ts'
-import { buildConnectCommand } from '../../core/exchange/installers/shared/commands.ts'
 import { buildSecretFileWarning } from './install.ts'
 import { buildApplyAndVerifyBlocks } from './installers.ts'
 import type { RunbookContext } from './runbook-context.ts'
 import { kubectl, type RunbookSection, runbookBlock } from './write.ts'
 import { findMirroredBusybox } from '../../core/cluster/topology/images/images.ts'
 import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
+import { buildConnectCommand } from '../../core/cluster/topology/network/connect.ts'
 
 // Two sections of the runbook: running a first pod, and upgrading the virtual cluster.
 

@@ -1,7 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { type InstallerDetails, getValuesFileName } from '../../core/config.ts'
 import { getInstallerOperations, installerSupportById } from '../../core/exchange/installers/tools.ts'
-import { buildConnectCommand } from '../../core/exchange/installers/shared/commands.ts'
 import { type InstallerStep, isUndoneByGitOps } from '../../core/exchange/installers/shared/operations.ts'
 import { toChartWithRepositoryUrl } from '../../core/exchange/installers/shared/own-registry.ts'
 import type { JsonObject } from '../../core/text/json.ts'
@@ -17,6 +16,7 @@ import {
   convertInstallerStepsToBlocks,
   runbookBlock,
 } from './write.ts'
+import { buildConnectCommand } from '../../core/cluster/topology/network/connect.ts'
 
 // Builds the instructions that apply a change to a running virtual cluster with its installer (Helm, Flux,
 // Argo CD, …), and verify the result. Runbooks and upgrade plans share them.

@@ -24,7 +24,7 @@ export { describeHostAssumptions, summariseResilience } from './summarise-resili
 export { type SchedulableNode, type SimulatedComponent, type Pod } from './placement.ts'
 export { placePods } from './choose-nodes.ts'
 export { isZoneSurvivalGuaranteed, listApiAndDnsWorkloads } from './zone-failure.ts'
-export { describePendingConnect, listRecoverySteps } from './manual-recovery.ts'
+export { describePendingConnect, listRecoverySteps, type StatedRelease } from './manual-recovery.ts'
 export {
   switchToWorstPlacement,
   type WorstCaseVerdict,

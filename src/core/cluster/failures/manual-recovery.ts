@@ -9,8 +9,12 @@ import type { InstallationModel } from './installation.ts'
 import { listLostNodeSteps, type StuckPod } from './lost-node-steps.ts'
 import type { SimulatedWorkload } from './placement.ts'
 import { placePods } from './choose-nodes.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { listConnectArguments } from '../topology/network/connect.ts'
 
 // Lists what an operator must do after a simulated failure in the host cluster, with the kubectl commands.
+
+export type StatedRelease = Partial<Release> & { readonly values?: JsonObject }
 
 /**
  * Lists the manual steps after a failure, in order; none if everything recovers automatically. Pass the name
@@ -19,7 +23,7 @@ import { placePods } from './choose-nodes.ts'
 export function listRecoverySteps(
   installation: InstallationModel,
   failure: Failure,
-  { name = 'NAME', namespace = 'NAMESPACE' }: Partial<Release>,
+  { name = 'NAME', namespace = 'NAMESPACE', values = {} }: StatedRelease,
 ): readonly FailureRecoveryStep[] {
   switch (failure.kind) {
     case 'host':
@@ -35,14 +39,14 @@ export function listRecoverySteps(
         ...listDrainSteps(installation, failure, {
           hasPendingPods: listStuckPods(installation, failure).length > 0,
         }),
-        ...listConnectSteps(installation, failure, { name, namespace }),
+        ...listConnectSteps(installation, failure, { name, namespace, values }),
       ]
     case 'nodes':
     case 'removed':
     case 'restart':
       return [
         ...listNodeOrPodFailureSteps(installation, failure, namespace),
-        ...listConnectSteps(installation, failure, { name, namespace }),
+        ...listConnectSteps(installation, failure, { name, namespace, values }),
       ]
   }
 }
@@ -84,7 +88,7 @@ export const describePendingConnect = (): string =>
 function listConnectSteps(
   installation: InstallationModel,
   failure: Failure,
-  { name, namespace }: Pick<Release, 'name' | 'namespace'>,
+  target: Pick<Release, 'name' | 'namespace'> & { readonly values: JsonObject },
 ): readonly FailureRecoveryStep[] {
   const isReplicaStuck = listStuckPods(installation, failure).some(
     ({ workload }) => workload.component === 'controlPlane',
@@ -92,13 +96,7 @@ function listConnectSteps(
   if (!isReplicaStuck) return []
   const { api } = predictFailureOutcome(installation, failure)
   if (api.state !== 'works' && api.state !== 'partly') return []
-  const command = formatInlineCommand(
-    'vcluster connect',
-    name,
-    ['--namespace', namespace],
-    ['--driver', 'helm'],
-    ['--pod', 'POD'],
-  )
+  const command = formatInlineCommand('vcluster connect', ...listConnectArguments(target, ['--pod', 'POD']))
   return [{ text: describePendingConnect(), command }]
 }
 

@@ -16,6 +16,7 @@ import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
 import { findPrivateRegistry } from './registries.ts'
 import { t } from '../../../i18n/index.ts'
 import { parseDnsSubdomain } from '../../text/formats/names.ts'
+import { listConnectArguments } from '../topology/network/connect.ts'
 
 // Tenant pods get their pull secrets from one shared service account on the host cluster. With synced service
 // accounts they do not use it, and neither does CoreDNS. Its login then belongs in the virtual cluster.
@@ -43,7 +44,7 @@ function findRegistryWithoutLogin(values: JsonObject): string | null {
 export function listDnsLoginChecks(values: JsonObject, release: Release): readonly HostCheck[] {
   const registry = findRegistryWithoutLogin(values)
   if (registry === null) return []
-  const { title, note, commands } = buildDnsLoginStep(registry, release)
+  const { title, note, commands } = buildDnsLoginStep(registry, release, values)
   return [
     {
       ...buildKubectlGetCheck(
@@ -61,18 +62,18 @@ export function listDnsLoginChecks(values: JsonObject, release: Release): readon
 
 export const listDnsLoginSteps: ListFromValues<PostInstallStep> = (values, { release }) => {
   const registry = findRegistryWithoutLogin(values)
-  return registry === null ? [] : [buildDnsLoginStep(registry, release)]
+  return registry === null ? [] : [buildDnsLoginStep(registry, release, values)]
 }
 
-function buildDnsLoginStep(registry: string, { name, namespace }: Release): PostInstallStep {
+function buildDnsLoginStep(registry: string, release: Release, values: JsonObject): PostInstallStep {
   // The host cluster has a CoreDNS in kube-system too, so no command relies on the current context.
   const formatInside = (...words: readonly (string | ShellOption)[]): string =>
     formatCommandText(
       'vcluster connect',
-      name,
-      ['--namespace', namespace],
-      ['--driver', 'helm'],
-      commandAfterDoubleDash('kubectl', ...words, '--namespace=kube-system'),
+      ...listConnectArguments(
+        { ...release, values },
+        commandAfterDoubleDash('kubectl', ...words, '--namespace=kube-system'),
+      ),
     )
   const secret = 'registry-login'
   return {

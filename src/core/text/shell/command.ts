@@ -129,7 +129,7 @@ export const commandAfterDoubleDash = (...parts: InnerCommand['innerParts']): In
 
 const getOptionValue = ([, value]: ShellOption): ShellWord | undefined => value
 const isOption = (part: CommandPart): part is ShellOption => Array.isArray(part)
-const isInnerCommand = (part: CommandPart): part is InnerCommand =>
+export const isInnerCommand = (part: CommandPart): part is InnerCommand =>
   typeof part === 'object' && 'innerParts' in part
 const isRedirection = (part: CommandPart): part is ShellSyntax =>
   typeof part === 'object' && 'isRedirection' in part

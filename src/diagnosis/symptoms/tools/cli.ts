@@ -1,5 +1,5 @@
 import type { Symptom } from '../symptom.ts'
-import { buildLogTemplate } from '../commands.ts'
+import { connectCommand, buildLogTemplate } from '../commands.ts'
 
 // The known messages with which the vCluster CLI or vCluster Platform refuses a command, such as create,
 // connect, delete or snapshot.
@@ -50,7 +50,7 @@ export const cliSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'To change it, add --upgrade to the same command. To use it, connect.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+            commands: [connectCommand],
           },
         ],
       },

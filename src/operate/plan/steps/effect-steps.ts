@@ -5,7 +5,6 @@ import {
   wordWithShellVariables,
   commandAfterDoubleDash,
 } from '../../../core/text/shell/command.ts'
-import { buildConnectCommand } from '../../../core/exchange/installers/shared/commands.ts'
 import { declarePlaceholderVariable } from '../../../core/text/shell/compose.ts'
 import { getUpgradeTitle } from '../../runbook/installers.ts'
 import { listVolumeClaimRefs } from '../../runbook/runbook-context.ts'
@@ -28,6 +27,7 @@ import {
 } from './effect-step-blocks.ts'
 import { hostPathColumns } from '../../../core/cluster/changes/index.ts'
 import { listLogOptions } from '../../../core/text/shell/log-options.ts'
+import { buildConnectCommand } from '../../../core/cluster/topology/network/connect.ts'
 
 // Some effects of an upgrade need manual work. For example, a larger disk requires that the volume claims are
 // expanded first. Each effect names the steps that it needs, and this file has the title and the commands of

@@ -25,7 +25,6 @@ import {
   buildReserveVolumesBlocks,
 } from './surviving-volumes.ts'
 import { matchesProgramCall, commandAfterDoubleDash } from '../../../core/text/shell/command.ts'
-import { buildConnectCommand } from '../../../core/exchange/installers/shared/commands.ts'
 import { shellCode } from '../../../core/text/shell/compose.ts'
 import { getConfiguredInstaller } from '../../../core/exchange/installers/tools.ts'
 import { type BackupLocation, listLocationChoices, readBackupLocation } from './backup-location.ts'
@@ -33,6 +32,7 @@ import { buildRunBackupJobBlock, findBackupCronJob } from '../stores/backup-job.
 import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
 import { describeFileToRestore } from './local-copies.ts'
 import { buildProgramsBlock } from './programs.ts'
+import { buildConnectCommand } from '../../../core/cluster/topology/network/connect.ts'
 
 // The runbook's section "The namespace is gone": one sequence that needs no other section. What returns and
 // what is lost was measured with vCluster 0.37.0-rc.1.

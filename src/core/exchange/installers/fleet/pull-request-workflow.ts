@@ -23,6 +23,7 @@ import {
   secretValuesNamePlaceholder,
   type InstallerScriptCommands,
 } from './writer.ts'
+import { listConnectArguments } from '../../../cluster/topology/network/connect.ts'
 
 // Writes the GitHub Actions workflow that creates a virtual cluster for each pull request with Helm or the
 // vCluster CLI, and removes it when the pull request is closed.
@@ -168,7 +169,7 @@ function formatCreateJob(installerCommands: InstallerScriptCommands, input: Flee
       hostKubeconfigStep,
       formatCreateStep(installerCommands, input),
       '# Replace the command after "--" with your deployment and tests.',
-      formatConnectStep(),
+      formatConnectStep(input),
     ),
   )
 }
@@ -194,14 +195,12 @@ function formatInstallCliStep(version: string): string {
   )
 }
 
-function formatConnectStep(): string {
+function formatConnectStep({ config }: FleetInput): string {
   const exampleCommand = commandAfterDoubleDash('kubectl', 'get', 'namespaces')
+  const target = { name: nameVariable, namespace: namespaceVariable, values: config.overrides }
   const connectCommand = formatCommandText(
     'vcluster connect',
-    nameVariable,
-    namespaceOption,
-    helmDriverOption,
-    exampleCommand,
+    ...listConnectArguments(target, exampleCommand),
   )
   return nestYaml('- name: Connect', formatTextField('run', connectCommand))
 }

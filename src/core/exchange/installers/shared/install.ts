@@ -10,7 +10,7 @@ import { formatCommandText } from '../../../text/shell/command.ts'
 import { buildScriptWithInput, buildShellScript, type Shell } from '../../../text/shell/script.ts'
 import { readPlannedNodeGrowth } from '../../../cluster/assumptions/node-plan.ts'
 import type { InstallContributions } from '../../../cluster/needs/prerequisites.ts'
-import { buildConnectCommand, buildWorkerTokenCommand } from './commands.ts'
+import { buildWorkerTokenCommand } from './commands.ts'
 import { type PlatformConnection, buildPlatformConnection } from './connect-platform.ts'
 import { buildGitOpsRegistrationSteps } from './deploy-into.ts'
 import { buildCommitAndStageSteps, canInstallFromGit, type FilesToInstall } from './install-stage-steps.ts'
@@ -22,6 +22,7 @@ import { buildHostlessInstallSteps } from './hostless-install.ts'
 import type { DownloadFormat } from './target.ts'
 import { formatEnsureNamespaceCommand } from '../../../text/shell/ensure-namespace.ts'
 import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
+import { buildConnectCommand, describeConnect } from '../../../cluster/topology/network/connect.ts'
 
 // Puts together the instructions for installing a virtual cluster from one download format, such as the files
 // for Helm or Flux, or plain manifests. The instructions are a list of steps, each with a title and commands.
@@ -273,7 +274,7 @@ const buildConnectStep = ({ config }: InstallRequest, shell: Shell): InstallStep
       id: 'connect',
       title: t`Connect`,
       result: t`kubectl then uses the virtual cluster`,
-      note: t`If the command keeps running, it is forwarding a port: leave it open, and continue in a second terminal.`,
+      note: describeConnect(config),
     },
     [buildConnectCommand(config).text],
     shell,
