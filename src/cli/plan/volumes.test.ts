@@ -26,16 +26,25 @@ const crowdedHost =
   )
 const files = { 'a.yaml': values, 'host.txt': crowdedHost }
 
-test.each([
-  [[], true],
-  [['--upgrade'], false],
-  [['--cluster', 'host.txt'], false],
-])('lint --fix %j separates the members of etcd by itself: %s', async (options, isFixed) => {
-  const { err } = await tryRun(['lint', 'a.yaml', '--fix', '--nodes', '3', ...release, ...options], {
-    ...files,
+test('lint --fix separates the pods without volumes, and shows the lines for the members of etcd', async () => {
+  const { out, err } = await tryRun(['lint', 'a.yaml', '--fix', '--nodes', '3', ...release], files)
+  expect(err).toContain('fixed cp-antiaffinity-missing')
+  expect(out.match(/requiredDuringScheduling/g)).toHaveLength(1)
+  expect(err).toMatch(
+    /may keep a pod from its volume.*\n {4}add to \S+etcd\S+Execution:\n {6}- labelSelector:\n.*\n.*app: vcluster-etcd\n/,
+  )
+})
+
+test('lint --fix adds no sysctls with the members that a team rule demands', async () => {
+  const setting = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'
+  const rule = { id: 'three', title: 'Few members', reason: 'Quorum.', setting, values: { enum: [3] } }
+  const team = { rules: [{ ...rule, fix: { title: 'Use 3', set: { [setting]: 3 } } }] }
+  const { out } = await tryRun(['lint', 'a.yaml', '--fix', '--config', 'team.yaml', ...release], {
+    'a.yaml': values.replace('replicas: 3', 'replicas: 1'),
+    'team.yaml': JSON.stringify(team),
   })
-  expect(err.includes('fixed etcd-antiaffinity-soft')).toBe(isFixed)
-  expect(err.includes('may keep a pod from its volume')).toBe(!isFixed)
+  expect(out).toContain('replicas: 3')
+  expect(out).not.toContain('keepalive')
 })
 
 test.each([[[]], [['--node-off', 'n1']]])(

@@ -53,15 +53,6 @@ const configs: readonly (readonly [string, (name: string) => Config])[] = [
 ]
 const withHostName = ['a host name', (name: string) => hosted(firstVisit(), name)] as const
 
-/** A selector for any release selects the same pods in a namespace with one release. */
-const withRelease = (values: JsonObject, name: string): unknown =>
-  JSON.parse(
-    JSON.stringify(values).replaceAll(
-      '},"matchExpressions":[{"key":"release","operator":"Exists"}]',
-      `,"release":"${name}"}`,
-    ),
-  )
-
 const targets = ['argo-cd', 'flux', 'helm', 'vcluster', 'terraform'] as const
 
 describe.each(targets)('several virtual clusters for %s', (target) => {
@@ -85,11 +76,11 @@ describe.each(targets)('several virtual clusters for %s', (target) => {
         const found = toPlainJson(values) as JsonObject
         expect(importNotes).toEqual([])
         expect(version?.value).toMatch(`${alone.chart}.`)
-        expect(withRelease(found, name)).toEqual(viewOf(alone).minimalOverrides)
+        expect(found).toEqual(viewOf(alone).minimalOverrides)
         expect(faultsOf(applyPatch(alone, { overrides: found }))).toEqual(faultsOf(alone))
       }
       expect(files.find(({ name }) => name.endsWith('/values.yaml'))?.text).not.toMatch(
-        /(?:my|each)-vcluster|probe/,
+        /(?:my|each)-vcluster|probe(?!s)/,
       )
     },
   )

@@ -30,6 +30,8 @@ import { omitRemovedSettings } from '../../core/chart/releases/removed-settings.
 import { explainImpossiblePreset } from '../steps/start/impossible-preset.ts'
 import { recordZoneDecisions } from '../steps/high-availability/zone-rules.ts'
 import { dropDecisions, keepDecidedValues, listChangedPaths, recordDecisions } from './decisions.ts'
+import { followDeadMemberProposal } from '../steps/high-availability/dead-member-proposal.ts'
+import { listSavedAnswers } from './saved-answers.ts'
 import { forgetUnmetOption } from '../steps/start/non-root-only.ts'
 
 // The entry point of the wizard's logic: `performAction` takes a config and a user action, and returns the
@@ -53,12 +55,33 @@ export { readSelectedAndOwnValuesAnswers } from '../steps/start/preset-guarantee
  */
 export function performAction(config: Config, action: Action, environment: ActionEnvironment): Config {
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
-  const handledConfig = runActionHandler(config, action, patch, environment)
+  const handledConfig = followProposal(
+    config,
+    runActionHandler(config, action, patch, environment),
+    action,
+    patch,
+  )
   // Forgetting an option rewrites the file's heading, which must not happen under the cursor.
   const newConfig = patch.text === undefined ? forgetUnmetOption(handledConfig, environment) : handledConfig
   const fittedConfig = fitToChart(config, newConfig, action, patch)
   return settlePurpose(config, noteDecisions(config, fittedConfig, action, patch), action, patch)
 }
+
+function followProposal(oldConfig: Config, newConfig: Config, action: Action, patch: ConfigPatch): Config {
+  const opensFile = Boolean(patch.start)
+  if (opensFile) return newConfig
+  const step = action.type === 'answer' ? resolveQuestionAndAnswer(oldConfig, action) : null
+  return followDeadMemberProposal(oldConfig, newConfig, {
+    isLiteral: bringsOwnValues(action, patch) || action.type === 'edit-without-follow-ups',
+    questionId: step?.question.id ?? null,
+    returnsToSavedAnswer:
+      step !== null &&
+      listSavedAnswers(oldConfig, step.question.id).some(({ answer }) => answer === step.answer),
+  })
+}
+
+const bringsOwnValues = (action: Action, patch: ConfigPatch): boolean =>
+  action.type === 'team' || patch.text !== undefined || patch.overrides !== undefined
 
 /** Fields note their own edits, and an opened file decides nothing. */
 function noteDecisions(oldConfig: Config, newConfig: Config, action: Action, patch: ConfigPatch): Config {
@@ -101,8 +124,7 @@ export function explainImpossibleAnswer(
 
 /** Drops what the wizard wrote although the chart lacks it. Values from the user or the team stay. */
 function fitToChart(oldConfig: Config, newConfig: Config, action: Action, patch: ConfigPatch): Config {
-  const bringsOwnValues = action.type === 'team' || patch.text !== undefined || patch.overrides !== undefined
-  if (bringsOwnValues) return newConfig
+  if (bringsOwnValues(action, patch)) return newConfig
   const overrides = omitRemovedSettings(newConfig.overrides, newConfig.chart, oldConfig.overrides)
   return overrides === newConfig.overrides ? newConfig : applyPatch(newConfig, { overrides })
 }

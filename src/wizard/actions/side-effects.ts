@@ -23,6 +23,8 @@ import { setUps } from '../set-ups/index.ts'
 import { withoutOwnedValues } from '../set-ups/items.ts'
 import { describeBackingStore } from '../steps/backing-store/choice.ts'
 import { isDataClaimSetting } from '../steps/backing-store/with-store.ts'
+import { isDeadMemberProposal } from '../steps/high-availability/dead-member-proposal.ts'
+import { deadMemberQuestionId } from '../steps/high-availability/dead-member-values.ts'
 import { zoneSwitch } from '../steps/high-availability/zones.ts'
 import { wizardStepOutlines } from '../steps/index.ts'
 import { findFormLocations } from '../steps/field-index.ts'
@@ -179,7 +181,9 @@ function describeVolumes({ config, view }: FormState): string | null {
 function describeDisabledFeatures({ questionId, stateBefore, stateAfter }: AnswerEvent): string | null {
   const titles: string[] = []
   for (const feature of listDependentFeatures()) {
-    if (feature.questionId === questionId) continue
+    const wasOnlyProposed =
+      feature.questionId === deadMemberQuestionId && isDeadMemberProposal(stateBefore.config)
+    if (feature.questionId === questionId || wasOnlyProposed) continue
     const newAnswer = feature.read(stateAfter)
     // Null means that the values fit none of the question's answers.
     if (newAnswer === null) continue

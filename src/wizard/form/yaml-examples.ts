@@ -22,14 +22,18 @@ node-pool: control-plane`,
   labelSelector:
     matchLabels:
       app: vcluster
-      release: my-vcluster`,
+    matchExpressions:
+      - key: release
+        operator: Exists`,
   etcdSpread: `- maxSkew: 1
   topologyKey: topology.kubernetes.io/zone
   whenUnsatisfiable: ScheduleAnyway
   labelSelector:
     matchLabels:
       app: vcluster-etcd
-      release: my-vcluster`,
+    matchExpressions:
+      - key: release
+        operator: Exists`,
   coreDnsSpread: `- maxSkew: 1
   topologyKey: kubernetes.io/hostname
   whenUnsatisfiable: DoNotSchedule

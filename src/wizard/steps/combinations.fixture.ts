@@ -185,7 +185,7 @@ function podEdits(part: JudgedPart, combination: Combination): readonly Edit[] {
   const app = part === 'etcd' ? 'vcluster-etcd' : 'vcluster'
   const matchLabels =
     part === 'coredns' ? getCorednsLabels(Infinity) : { app, release: defaultConfig.release.name }
-  const term = buildOnePodPerNodeTerm(matchLabels, affinity === 'preferred' ? 100 : null)
+  const term = buildOnePodPerNodeTerm({ matchLabels }, affinity === 'preferred' ? 100 : null)
   const constraint = spreads[spread]
   return [
     set(path, replicas),

@@ -1,4 +1,5 @@
-import type { Path } from '../../text/json.ts'
+import type { Json, Path } from '../../text/json.ts'
+import { read } from '../../text/values/tree.ts'
 
 // The values with which a control plane copes with a member of deployed etcd on a dead node. The
 // measurements are in docs/accuracy.md.
@@ -21,6 +22,10 @@ export const keepaliveSysctls = [
   { name: 'net.ipv4.tcp_keepalive_intvl', value: '2' },
   { name: 'net.ipv4.tcp_keepalive_probes', value: '3' },
 ]
+
+/** Kubernetes also accepts slashes between the parts of a name. */
+export const isKeepaliveSysctl = (sysctl: Json): boolean =>
+  keepaliveSysctls.some(({ name }) => name === read.string(sysctl, ['name']).replaceAll('/', '.'))
 
 /**
  * Earlier kubelets treat these sysctls as unsafe.

@@ -1,4 +1,4 @@
-import { affinityListKeys } from '../topology/scheduling/anti-affinity.ts'
+import { affinityListKeys, buildAppSelector } from '../topology/scheduling/anti-affinity.ts'
 import { valuePaths } from '../topology/paths.ts'
 import {
   avoidsHostControlPlaneNodes,
@@ -16,7 +16,7 @@ import { areEnoughPodsCertainToSurvive, isZoneSpreadLeftToChance, judgeApiSurviv
 // Finds out whether the pods of a virtual cluster may all end up on the same node or in the same zone, and
 // builds the patch that adds a topology spread constraint. A "domain" is a node or a zone.
 
-type PodLabels = Readonly<Record<string, string>>
+type PodLabels = Readonly<Record<'app' | 'release', string>>
 
 interface ComponentSettings {
   readonly schedulingPath: Path
@@ -135,7 +135,7 @@ function setConstraint(
   const index = constraints.findIndex((constraint) => isMatchingConstraint(constraint, domainKind, podLabels))
   const oldConstraint = constraints[index]
   if (!isObject(oldConstraint))
-    return [...constraints, { ...newFields, labelSelector: { matchLabels: podLabels } }]
+    return [...constraints, { ...newFields, labelSelector: buildAppSelector(podLabels.app) }]
   // `nodeTaintsPolicy` is dropped: a constraint that honours taints lets pods crowd together during a drain.
   const { nodeTaintsPolicy: _, ...keptFields } = oldConstraint
   return constraints.with(index, { ...keptFields, ...newFields })

@@ -1,4 +1,10 @@
 import { allowNothingCidr } from '../../chart/facts/cloud-networks.ts'
+import {
+  controllerManagerArgsPath,
+  isKeepaliveSysctl,
+  longLeaseFlags,
+  sysctlsPath,
+} from '../../chart/facts/dead-member-settings.ts'
 import { affinityListKeys } from '../../cluster/topology/scheduling/anti-affinity.ts'
 import { valuePaths } from '../../cluster/topology/paths.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
@@ -48,6 +54,16 @@ export const fileComments = {
     `${etcdPath}.deploy`,
     'etcd stores the state; more than half of its members must run',
     (values) => read.isTrue(values, valuePaths.deployedEtcdEnabled),
+  ),
+  longLease: createComment(
+    controllerManagerArgsPath.join('.'),
+    'The controllers keep running while an etcd member dies',
+    (values, keyPath) => longLeaseFlags.every((flag) => read.list(values, keyPath).includes(flag)),
+  ),
+  keepalive: createComment(
+    sysctlsPath.join('.'),
+    'Notices a dead etcd member quickly; the host must allow these',
+    (values, keyPath) => read.list(values, keyPath).some(isKeepaliveSysctl),
   ),
   embeddedEtcd: createComment(
     `${etcdPath}.embedded`,

@@ -29,8 +29,11 @@ import { buildStartingPointInput } from '../start/write.ts'
 const presetDnsReplicas = 2
 
 /** Returns the settings that the preset has for a component, such as resources and scheduling. */
-function buildPresetValues(component: PodComponentId, config: Config): JsonObject {
-  const presetInput = buildStartingPointInput(config)
+function buildPresetValues(
+  component: PodComponentId,
+  config: Config,
+  presetInput = buildStartingPointInput(config),
+): JsonObject {
   if (component === 'etcd') return { controlPlane: { backingStore: buildDeployedEtcd(presetInput) } }
   if (component === 'coredns')
     return { controlPlane: { coredns: buildDnsReplicas(presetDnsReplicas, presetInput) } }
@@ -83,7 +86,9 @@ function withoutStrictness(rules: Json | undefined): Json | undefined {
  * need. Rules that the user wrote are kept.
  */
 export function withoutPresetSpreadRules(config: Config, component: PodComponentId): JsonObject {
-  const presetValues = buildPresetValues(component, config)
+  const presetsOfBothForms = [null, config.release.name].map((selectedRelease) =>
+    buildPresetValues(component, config, { ...buildStartingPointInput(config), selectedRelease }),
+  )
   // CoreDNS has its rules directly in its section. The other components have them below `scheduling`.
   const schedulingPath =
     component === 'coredns' ? podComponentPaths.coredns : `${podComponentPaths[component]}.scheduling`
@@ -91,8 +96,10 @@ export function withoutPresetSpreadRules(config: Config, component: PodComponent
   for (const key of ['affinity.podAntiAffinity', 'topologySpreadConstraints']) {
     const path = `${schedulingPath}.${key}`
     const currentRules = withoutStrictness(getDottedValue(config.overrides, path))
-    const presetRules = withoutStrictness(getDottedValue(presetValues, path))
-    if (isSameJson(currentRules, presetRules)) values = withDottedValue(values, path, undefined)
+    const areOurs = presetsOfBothForms.some((presetValues) =>
+      isSameJson(currentRules, withoutStrictness(getDottedValue(presetValues, path))),
+    )
+    if (areOurs) values = withDottedValue(values, path, undefined)
   }
   return values
 }

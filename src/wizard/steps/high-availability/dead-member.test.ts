@@ -29,8 +29,8 @@ test('the switch keeps the user’s other flags and sysctls, and Off brings back
   expect(resultOf(clicked(on, 'dead-etcd-member: off'))).toEqual(resultOf(own))
 })
 
-test('the switch is read from the values, and is off at first', () => {
-  const configs = [firstVisit(), { ...on, aside: [] }, typed(on, sysctlsPath, [ownSysctl])]
+test('the switch is read from the values', () => {
+  const configs = [own, { ...on, aside: [] }, typed(on, sysctlsPath, [ownSysctl])]
   expect(configs.map(readAnswer)).toEqual(['off', 'on', 'off'])
 })
 

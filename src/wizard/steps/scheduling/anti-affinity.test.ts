@@ -21,8 +21,12 @@ function answered(entry: QuestionEntry, value: Json | undefined, answer: string,
   return getDottedValue(next.overrides, entry.paths[0] ?? '')
 }
 
+const selector = (app: string) => ({
+  matchLabels: { app },
+  matchExpressions: [{ key: 'release', operator: 'Exists' }],
+})
 const term = (app: string, fields = {}) => ({
-  labelSelector: { matchLabels: { app, release } },
+  labelSelector: selector(app),
   topologyKey: host,
   ...fields,
 })
@@ -99,7 +103,7 @@ describe('anti-affinity', () => {
     [apart([member], [weighted(foreign)]), apart([member], [weighted(foreign)])],
     [apart([foreign], [weighted(member)]), apart([foreign], [weighted(member)])],
   ])('the preference of etcd is written only where other rules would replace it (%#)', (before, after) =>
-    expect(withEtcdAntiAffinity(before, release)).toEqual(after),
+    expect(withEtcdAntiAffinity(before, defaultConfig)).toEqual(after),
   )
 })
 

@@ -152,7 +152,10 @@ podAntiAffinity:
     - topologyKey: kubernetes.io/hostname
       labelSelector:
         matchLabels:
-          app: ${appLabel}`
+          app: ${appLabel}
+        matchExpressions:
+          - key: release
+            operator: Exists`
 }
 
 const affinityAndSpreadFields = components.flatMap(

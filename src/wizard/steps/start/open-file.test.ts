@@ -76,7 +76,10 @@ test.each(allPresets.map(({ id }) => id))('the header can name the starting poin
 })
 
 test('a download of 1.2.0 gives no namespace', () => {
-  const { text } = named(clicked(firstVisit(), 'platform: eks'))
+  const text = named(clicked(firstVisit(), 'platform: eks')).text.replaceAll(
+    /^( *)matchExpressions:\n.*\n.*Exists/gm,
+    '$1  release: shop',
+  )
   expect(parseDownloadComments(text)).toMatchObject({
     version: '0.38',
     platform: 'eks',

@@ -144,6 +144,8 @@ const explained: readonly (readonly [words: RegExp, key: string])[] = [
   [/default storage class/, 'storageClass'],
   [/No volume/, 'volumeClaim'],
   [/garbage/, 'env'],
+  [/Notices a dead/, 'sysctls'],
+  [/controllers keep running/, 'extraArgs'],
   [/concurrent requests/, 'extraArgs'],
   [/Nodes join/, 'privateNodes'],
   [/Nodes reach the API/, 'type'],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   applyPatch,
-  defaultConfig,
+  defaultConfig as emptyConfig,
   getAtPath,
   type Json,
   emptyStartingPoint,
@@ -10,11 +10,15 @@ import {
   type Platform,
 } from '../../../core/index.ts'
 import { acted } from '../../actions/wander.fixture.ts'
+import { endDeadMemberProposal } from '../high-availability/dead-member-proposal.ts'
 import { applyPatchAndAdapt } from './adapt-to-cluster.ts'
 import { patchAndRegeneratePreset } from './regenerate-preset.ts'
 import { allPresets, allPresetOptions } from './presets.ts'
 import { withDetectedPreset } from './detect-preset.ts'
 import { withPreset, withPresetOption } from './switch-preset.ts'
+
+// `performAction` turns that switch on and off, and these tests call what lies below it.
+const defaultConfig = endDeadMemberProposal(emptyConfig)
 
 const at = (config: Config, path: string): Json | undefined => getAtPath(config.overrides, path.split('.'))
 const edited = (config: Config, path: string, value: Json): Config =>
@@ -153,7 +157,7 @@ test('another release name changes all selectors, including those of the user', 
   const renamed = acted(own, { type: 'name', name: 'blue' })
   expect(renamed.release).toMatchObject({ name: 'blue', namespace: 'vcluster-blue' })
   expect(JSON.stringify(renamed.overrides).match(/my-vcluster/g)).toHaveLength(1)
-  expect(renamed.text).toContain('release: blue')
+  expect(JSON.stringify(renamed.overrides)).toContain('"release":"blue"')
   const back = acted(renamed, { type: 'name', name: 'my-vcluster' })
   expect({ ...back, cluster: { ...back.cluster, confirmed: undefined } }).toEqual(own)
 })

@@ -9,6 +9,7 @@ import {
 } from '../../../core/index.ts'
 import { isListSharedWithSetUps, mergeValuesThreeWay } from '../../set-ups/merge.ts'
 import { readStoreId } from '../backing-store/stores.ts'
+import { withoutDeadMemberValues } from '../high-availability/dead-member-values.ts'
 import { allPresetOptions } from './presets.ts'
 import {
   adoptStoreAndApiExposure,
@@ -17,7 +18,12 @@ import {
 } from './conflicting-edits.ts'
 import { isDefiningSetting, isPodPolicySetting } from './decided-settings.ts'
 import { isDataClaimSetting } from '../backing-store/with-store.ts'
-import { getPresetBaseline, patchAndRegeneratePreset, updateTextForNewPreset } from './regenerate-preset.ts'
+import {
+  getPresetBaseline,
+  mergePresetChange,
+  patchAndRegeneratePreset,
+  updateTextForNewPreset,
+} from './regenerate-preset.ts'
 import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { generateStartingPointValues } from './write.ts'
 
@@ -69,7 +75,11 @@ export function withPreset(config: Config, presetId: string): Config {
   // 3. Make the preset win in the shared lists too. For example, if the user has changed a flag of the API
   //    server that the preset sets, the flag gets the preset's value. Outside these lists, this step only
   //    adds values that are missing.
-  const overrides = addValues(regeneratedConfig.overrides, presetValues, isListSharedWithSetUps)
+  const overrides = addValues(
+    regeneratedConfig.overrides,
+    withoutDeadMemberValues(presetValues),
+    isListSharedWithSetUps,
+  )
   return applyPatch(regeneratedConfig, { overrides })
 }
 
@@ -139,7 +149,7 @@ export function withPresetOption(config: Config, optionId: string, isSelected: b
   // changes once more. They are the difference between the old and the new baseline.
   const oldBaseline = getPresetBaseline(config)
   const newBaseline = parseValuesOrEmpty(regeneratedConfig.start.text)
-  const overrides = mergeValuesThreeWay({
+  const overrides = mergePresetChange({
     current: regeneratedConfig.overrides,
     base: oldBaseline,
     incoming: newBaseline,

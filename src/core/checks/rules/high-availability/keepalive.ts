@@ -1,11 +1,15 @@
 import { t } from '../../../../i18n/index.ts'
 import {
+  controllerManagerArgsPath,
   firstKubeVersionWithKeepalive,
+  isKeepaliveSysctl,
   keepaliveSysctls,
+  longLeaseFlags,
   sysctlsPath,
 } from '../../../chart/facts/dead-member-settings.ts'
 import { isOlderKubernetesVersion } from '../../../chart/facts/platform.ts'
-import type { Json } from '../../../text/json.ts'
+import type { Edit } from '../../../config.ts'
+import type { Json, Path } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -35,25 +39,38 @@ export const keepaliveRule: Rule = {
   },
 }
 
-/** Kubernetes also accepts slashes between the parts of a name. */
-const isKeepalive = (sysctl: Json): boolean =>
-  keepaliveSysctls.some(({ name }) => name === read.string(sysctl, ['name']).replaceAll('/', '.'))
-
 function checkKeepalive({ values, cluster: { kubeVersion } }: RuleContext): readonly RawFinding[] {
   const sysctls = read.list(values, sysctlsPath)
-  if (!sysctls.some(isKeepalive) || !isOlderKubernetesVersion(kubeVersion, firstKubeVersionWithKeepalive))
+  if (
+    !sysctls.some(isKeepaliveSysctl) ||
+    !isOlderKubernetesVersion(kubeVersion, firstKubeVersionWithKeepalive)
+  )
     return []
-  const otherSysctls = sysctls.filter((sysctl) => !isKeepalive(sysctl))
-  const edit =
-    otherSysctls.length > 0 ? editValue.set(sysctlsPath, otherSysctls) : editValue.unset(sysctlsPath)
+  const edits = [
+    keepOnly(
+      sysctlsPath,
+      sysctls.filter((sysctl) => !isKeepaliveSysctl(sysctl)),
+    ),
+  ]
+  // The long lease alone is worse than neither: the crash that it prevents would free a hanging leader.
+  const flags = read.list(values, controllerManagerArgsPath)
+  const otherFlags = flags.filter((flag) => !longLeaseFlags.some((leaseFlag) => leaseFlag === flag))
+  const hasLongLease = longLeaseFlags.every((flag) => flags.includes(flag))
+  if (hasLongLease) edits.push(keepOnly(controllerManagerArgsPath, otherFlags))
+  const title = hasLongLease
+    ? t`Remove the keepalive sysctls and the long lease`
+    : t`Remove the keepalive sysctls`
   return [
     {
       paths: [sysctlsPath],
       message: t`On Kubernetes ${kubeVersion ?? ''}, the control plane will not start unless the kubelets allow its keepalive sysctls. They need ${firstKubeVersionWithKeepalive}.`,
-      fix: fix.toConfirm(t`Remove the keepalive sysctls`, edit),
+      fix: fix.toConfirm(title, ...edits),
     },
   ]
 }
+
+const keepOnly = (path: Path, items: readonly Json[]): Edit =>
+  items.length > 0 ? editValue.set(path, items) : editValue.unset(path)
 
 function sysctlExample(kubeVersion: string | null, ...sysctls: readonly Json[]): RuleExample {
   return {

@@ -3,12 +3,12 @@ shared:
   - &limited {<<: *ha, budget.enabled: true}
   - &quorum {embedded: true, replicas: 5, budget.enabled: true}
   - &ownVolume {claim.enabled: false, dataVolume: [{name: data, emptyDir: {}}]}
-  - &apart [{labelSelector: {matchLabels: {app: vcluster, release: my-shop}}, topologyKey: kubernetes.io/hostname}]
+  - &apart [{labelSelector: {matchLabels: {app: vcluster}, matchExpressions: [{key: release, operator: Exists}]}, topologyKey: kubernetes.io/hostname}]
   - &threeMembers
     members: 3
     hostBudget: vcluster-etcd
     etcd.scheduling.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution:
-      - {labelSelector: {matchLabels: {app: vcluster-etcd, release: my-shop}}, topologyKey: kubernetes.io/hostname}
+      - {labelSelector: {matchLabels: {app: vcluster-etcd}, matchExpressions: [{key: release, operator: Exists}]}, topologyKey: kubernetes.io/hostname}
 
 ha-cp-single-etcd-many:
   - [{deployed: true, members: 2}, {at: members replicas, fixes: [{replicas: 3}]}]

@@ -1,6 +1,6 @@
 shared:
   - &ha {deployed: true, replicas: 3}
-  - &byNode {labelSelector: &own {matchLabels: {app: vcluster, release: my-shop}}, topologyKey: kubernetes.io/hostname}
+  - &byNode {labelSelector: &own {matchLabels: {app: vcluster}, matchExpressions: [{key: release, operator: Exists}]}, topologyKey: kubernetes.io/hostname}
   - &byZone {labelSelector: *own, topologyKey: topology.kubernetes.io/zone}
   - &stranger {labelSelector: &other {matchLabels: {app: other}}, topologyKey: kubernetes.io/hostname}
   - &wish {weight: 100, podAffinityTerm: *byNode}

@@ -9,7 +9,7 @@ import { isObject, type Path } from '../../../text/json.ts'
 import { getAtPath, read, setAtPath } from '../../../text/values/tree.ts'
 import type { Rule, RuleContext, Fix, RawFinding } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
-import { choosePodSelectorLabels } from './keep-apart.ts'
+import { buildOwnPodsSelector } from './keep-apart.ts'
 import { formatSelectorForMessage } from '../../engine/wording.ts'
 import { survivesNodeFailure } from './worst-placement.ts'
 import {
@@ -107,13 +107,9 @@ function wouldLeavePodsPending({ cluster }: RuleContext, term: AffinityTerm): bo
 }
 
 function buildSelectOwnPodsFix(context: RuleContext, term: AffinityTerm): Fix {
-  const matchLabels = choosePodSelectorLabels(context, term.workload)
   const { path, listEntry } = term
   const changedEntry = isObject(listEntry)
-    ? setAtPath(listEntry, getSelectorPathInEntry(term), { matchLabels })
+    ? setAtPath(listEntry, getSelectorPathInEntry(term), buildOwnPodsSelector(term.workload))
     : listEntry
-  return fix.safe(
-    t`Select ${formatSelectorForMessage(matchLabels)}`,
-    editList.replace(context, path, changedEntry),
-  )
+  return fix.safe(t`Select its own pods`, editList.replace(context, path, changedEntry))
 }

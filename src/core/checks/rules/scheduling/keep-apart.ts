@@ -3,6 +3,7 @@ import { buildDisruptionBudgetManifest } from '../../../chart/generators/disrupt
 import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
 import {
   affinityListKeys,
+  buildAppSelector,
   buildOnePodPerNodeTerm,
 } from '../../../cluster/topology/scheduling/anti-affinity.ts'
 import {
@@ -17,14 +18,12 @@ import {
   type WorkloadWithPaths,
 } from '../../../cluster/topology/scheduling/scheduling.ts'
 import { matchesLabelSelector } from '../../../cluster/topology/scheduling/selector.ts'
-import type { Labels } from '../../../cluster/topology/workloads.ts'
 import type { Edit } from '../../../config.ts'
-import type { Json } from '../../../text/json.ts'
+import type { Json, JsonObject } from '../../../text/json.ts'
 import { getAtPath, read } from '../../../text/values/tree.ts'
 import { buildAddHostManifestEdit, editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RuleContext } from '../../engine/rule.ts'
 import { cachePerWorkload, survivesNodeFailure, findWorstPlacement } from './worst-placement.ts'
-import { isReleaseNameOnlyDefault } from '../../engine/fix-safety.ts'
 
 // This file builds the fixes that keep the pods of a workload (the control plane, etcd or CoreDNS) on
 // different nodes, so that it survives the failure of one node.
@@ -32,7 +31,6 @@ import { isReleaseNameOnlyDefault } from '../../engine/fix-safety.ts'
 const hostnameKey = 'kubernetes.io/hostname'
 /** The value of the label `app` on the pods of deployed etcd. */
 const etcdAppLabel = 'vcluster-etcd'
-const firstMinorWithOneClusterPerNamespace = 25
 
 /**
  * Builds the fix that keeps a workload's pods on different nodes. The result is cached, because a rule can
@@ -92,18 +90,10 @@ export function buildEtcdDisruptionBudgetEdits({ values, release }: RuleContext)
   return [buildAddHostManifestEdit(values, buildDisruptionBudgetManifest(etcdAppLabel))]
 }
 
-/**
- * Returns the labels with which a fix selects a workload's pods.
- *
- * The label `release` holds the release name. If the user has given no name, we only have a default name,
- * which may be wrong. From 0.25 on, the label is then left out: a namespace can hold only one virtual
- * cluster, so the other labels are enough.
- */
-export function choosePodSelectorLabels(context: RuleContext, { chartPodLabels }: WorkloadWithPaths): Labels {
-  const { release: _, ...labelsWithoutRelease } = chartPodLabels
-  const isAloneInNamespace = context.chartMinor >= firstMinorWithOneClusterPerNamespace
-  const shouldOmitRelease = isAloneInNamespace && isReleaseNameOnlyDefault(context)
-  return shouldOmitRelease ? labelsWithoutRelease : chartPodLabels
+/** Builds the selector with which a fix selects a workload's pods. CoreDNS has no label `app`. */
+export function buildOwnPodsSelector({ chartPodLabels }: WorkloadWithPaths): JsonObject {
+  const { app } = chartPodLabels
+  return app === undefined ? { matchLabels: chartPodLabels } : buildAppSelector(app)
 }
 
 function hasNodeForEachReplica(context: RuleContext, { replicas }: WorkloadWithPaths): boolean {
@@ -157,7 +147,7 @@ function buildKeepApartEdits(context: RuleContext, workload: WorkloadWithPaths):
 function buildAntiAffinityEdits(context: RuleContext, workload: WorkloadWithPaths): readonly Edit[] {
   const antiAffinityPath = [...workload.schedulingPath, 'affinity', 'podAntiAffinity']
   const requiredPath = [...antiAffinityPath, affinityListKeys.required]
-  const newTerm = buildOnePodPerNodeTerm(choosePodSelectorLabels(context, workload))
+  const newTerm = buildOnePodPerNodeTerm(buildOwnPodsSelector(workload))
   const addEdit = editValue.set(requiredPath, [...read.list(context.values, requiredPath), newTerm])
 
   const preferredPath = [...antiAffinityPath, affinityListKeys.preferred]
@@ -186,7 +176,7 @@ function buildEvenSpreadEdit(context: RuleContext, workload: WorkloadWithPaths):
     maxSkew: 1,
     topologyKey: hostnameKey,
     whenUnsatisfiable: 'DoNotSchedule',
-    labelSelector: { matchLabels: choosePodSelectorLabels(context, workload) },
+    labelSelector: buildOwnPodsSelector(workload),
   }
   const constraintsPath = [...workload.schedulingPath, 'topologySpreadConstraints']
   return editValue.set(constraintsPath, [...keptConstraints, evenSpread])

@@ -18,7 +18,7 @@ import {
 import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 import { nameAffectedPods, type PodsFinding } from '../../engine/same-cause.ts'
-import { choosePodSelectorLabels } from './keep-apart.ts'
+import { buildOwnPodsSelector } from './keep-apart.ts'
 import { formatSelectorForMessage } from '../../engine/wording.ts'
 import {
   countFittingNodes,
@@ -324,12 +324,10 @@ function buildScheduleAnywayFix(context: RuleContext, { path, rawConstraint }: S
 
 function buildSelectOwnPodsFix(context: RuleContext, constraint: SpreadConstraint): Fix {
   const { path, rawConstraint, workload } = constraint
-  const matchLabels = choosePodSelectorLabels(context, workload)
   const changedConstraint = isObject(rawConstraint)
-    ? setAtPath(rawConstraint, ['labelSelector'], { matchLabels })
+    ? setAtPath(rawConstraint, ['labelSelector'], buildOwnPodsSelector(workload))
     : rawConstraint
-  const title = t`Select ${formatSelectorForMessage(matchLabels)}`
-  return fix.safe(title, editList.replace(context, path, changedConstraint))
+  return fix.safe(t`Select its own pods`, editList.replace(context, path, changedConstraint))
 }
 
 /**

@@ -1,3 +1,4 @@
+import { anyReleaseExpression } from '../../../cluster/topology/scheduling/anti-affinity.ts'
 import { addVclusterPrefix, namePlaceholder, replaceName } from '../../../cluster/assumptions/fleet.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, asList } from '../../../text/json.ts'
 
@@ -41,11 +42,7 @@ function mapStrings(value: Json, change: (text: string) => string): Json {
 
 /**
  * Replaces `release: NAME` in label selectors with "the label `release` exists", so that all virtual clusters
- * can share the selector. The selector still finds the same pods, because it looks only into its own
- * namespace, which has one release.
- *
- * We cannot simply drop `release` from the selector, because pods of tenants may match its other labels, such
- * as `app`. Pods of tenants never have the label `release`, because vCluster renames it.
+ * can share the selector.
  */
 function removeNameFromSelectors(value: Json): Json {
   if (isList(value)) return value.map(removeNameFromSelectors)
@@ -55,10 +52,7 @@ function removeNameFromSelectors(value: Json): Json {
   if (isForSameNamespace && isObject(labelSelector) && isObject(labelSelector['matchLabels'])) {
     const { release, ...matchLabels } = labelSelector['matchLabels']
     if (release === madeUpRelease.name) {
-      const matchExpressions = [
-        ...asList(labelSelector['matchExpressions']),
-        { key: 'release', operator: 'Exists' },
-      ]
+      const matchExpressions = [...asList(labelSelector['matchExpressions']), anyReleaseExpression]
       return { ...value, labelSelector: { matchLabels, matchExpressions } }
     }
   }
