@@ -27,6 +27,7 @@ import { listStorageChecks } from '../cluster/needs/storage.ts'
 import { listTenantWorkloadChecks } from '../cluster/needs/workloads.ts'
 import { read } from '../text/values/tree.ts'
 import { listSafeguardChecks } from '../cluster/needs/aks-safeguards.ts'
+import { listKeepaliveChecks } from '../cluster/needs/keepalive.ts'
 import { listPassthroughChecks } from '../cluster/needs/tls-passthrough.ts'
 import { listExportChecks } from '../cluster/needs/kubeconfig-export.ts'
 import { listDnsLoginChecks } from '../cluster/needs/pull-secrets.ts'
@@ -131,6 +132,7 @@ function collectChecks(input: CheckInput, imageCopyCommands: string): readonly H
     ...listRbacBindingChecks(installation, release),
     ...listNodeChecks(input),
     ...listSafeguardChecks({ cluster, release, host: hostFacts }, renderedObjects),
+    ...listKeepaliveChecks(installation.effectiveValues),
     ...listIngressClassChecks(input),
     ...listPassthroughChecks(installation.effectiveValues),
     ...omitChecks(

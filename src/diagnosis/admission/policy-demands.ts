@@ -12,6 +12,7 @@ import type { JsonObject, Path } from '../../core/text/json.ts'
 import { getAtPath, read } from '../../core/text/values/tree.ts'
 import { t } from '../../i18n/index.ts'
 import { securityDemands } from './security-demands.ts'
+import { sysctlDemand } from './sysctl-demand.ts'
 import {
   type Demand,
   type RuleRemedy,
@@ -178,6 +179,7 @@ const resourcesDemand: Demand = {
 
 export const podDemands: readonly Demand[] = [
   ...securityDemands,
+  sysctlDemand,
   defineImageDemand(
     /\bdigests?\b|@sha256|checksums?\b/i,
     /@sha256:/,

@@ -7,6 +7,7 @@ import {
 } from '../shared-conditions.ts'
 import { recoverySteps } from '../stores/lost-data.ts'
 import type { Symptom } from '../symptom.ts'
+import { turnOffKeepaliveStep } from './keepalive.ts'
 
 // The known messages that appear when an API server rejects a pod or another object, or a namespace is being
 // deleted.
@@ -23,6 +24,9 @@ const terminatingNamespaceRowPattern = /^ *(?:namespace\/)?[a-z0-9-]+\s+Terminat
 const unsyncedPodViolatesBaselinePattern = new RegExp(
   String.raw`pods "(?![^"]{0,${maxPodNameLength}}-x-)[^"]{1,${maxPodNameLength}}" is forbidden: violates PodSecurity "baseline`,
 )
+
+/** Follows `violates PodSecurity "` if nothing but sysctls is wrong, and a keepalive sysctl is among them. */
+const onlyKeepaliveSource = String.raw`[\w:.\\]{1,30}": forbidden sysctls \([^)]{0,300}tcp_keepalive[^)]{0,300}\)(?!,)`
 
 /** Matches a message about the quota that the vCluster chart creates, which is called `vc-NAME`. */
 const chartQuotaExceededPattern = /exceeded quota: vc-/
@@ -234,6 +238,20 @@ export const admissionSymptoms: readonly Symptom[] = [
         checkCommand: 'kubectl get namespace $NS --show-labels',
         outputIfConfirmed: 'pod-security.kubernetes.io/enforce has the level of the message.',
         steps: [{ text: 'Set the fields that the message names for CoreDNS.', isFallbackAdvice: true }],
+      },
+      {
+        title: 'Pod Security before 1.29 forbids the keepalive sysctls of the control plane',
+        appliesToComponents: ['control-plane'],
+        supportingPatterns: [/tcp_keepalive/],
+        supportingPatternStrength: 'very-strong',
+        excludingPatterns: [new RegExp(`violates PodSecurity "(?!${onlyKeepaliveSource})`)],
+        checkCommand: 'kubectl get namespace $NS --show-labels',
+        outputIfConfirmed:
+          'pod-security.kubernetes.io/enforce-version is below v1.29. Without that label, the host cluster is older, or pins the version itself.',
+        steps: [
+          turnOffKeepaliveStep,
+          { text: 'To keep them, ask an administrator for v1.29 or later of the same level.' },
+        ],
       },
     ],
   },

@@ -1,6 +1,7 @@
 import { installerAndClientSources, settingEquals, syncedPodMentionPattern } from '../shared-conditions.ts'
 import { recoverySteps, reinstallWarning } from '../stores/lost-data.ts'
 import type { Symptom } from '../symptom.ts'
+import { turnOffKeepaliveStep } from './keepalive.ts'
 
 // The known messages that appear when the host cluster forbids an object, or lacks its namespace or CRD.
 
@@ -128,6 +129,16 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
             text: 'Bind "anyuid" to the service account vc-workload-$VC, or remove the user ID from the workload.',
           },
         ],
+      },
+      {
+        title: 'OpenShift before 4.16 does not allow the keepalive sysctls of the control plane',
+        appliesToComponents: ['control-plane'],
+        supportingPatterns: [/unsafe sysctl \W{1,2}net.ipv4.tcp_keepalive/],
+        supportingPatternStrength: 'strong',
+        excludingPatterns: [/security context constraint(?![\s\S]{0,5000}tcp_keepalive)/],
+        checkCommand: 'kubectl version',
+        outputIfConfirmed: 'The version of the server is below 1.29.',
+        steps: [turnOffKeepaliveStep],
       },
     ],
   },

@@ -1,6 +1,11 @@
 import { standaloneCauses } from '../standalone.ts'
-import { componentOutsideVcluster, componentsInAndOutsideVcluster } from '../shared-conditions.ts'
+import {
+  componentOutsideVcluster,
+  componentsInAndOutsideVcluster,
+  settingIsSet,
+} from '../shared-conditions.ts'
 import type { Symptom } from '../symptom.ts'
+import { turnOffKeepaliveStep } from './keepalive.ts'
 
 // The known messages that appear when a node fails, or lacks something that a pod needs.
 
@@ -223,6 +228,40 @@ export const nodeSymptoms: readonly Symptom[] = [
         checkCommand: 'kubectl get pods --namespace=$NS',
         outputIfConfirmed: 'A synced pod is called "istio-cni".',
         steps: [{ text: 'Install the CNI plugin on the host cluster instead.' }],
+      },
+    ],
+  },
+  // Source: pkg/kubelet/sysctl/allowlist.go.
+  {
+    id: 'sysctl-forbidden',
+    rankedAs: 'unprepared-machine',
+    alsoOccursWithoutVcluster: true,
+    patterns: [/\bSysctlForbidden\b/, /forbidden sysctl: /],
+    meaning: 'The kubelet rejects the pod, because it does not allow one of its sysctls.',
+    causes: [
+      {
+        title: 'The node does not allow the keepalive sysctls of the control plane',
+        appliesToComponents: ['control-plane'],
+        supportingPatterns: [/tcp_keepalive/],
+        excludingPatterns: [/forbidden sysctl: \W{0,2}(?![\w./]{0,30}tcp_keepalive)\w/],
+        supportingConditions: [settingIsSet('controlPlane.statefulSet.security.podSecurityContext.sysctls')],
+        checkCommand: 'kubectl get nodes',
+        outputIfConfirmed: 'VERSION is below 1.29.',
+        steps: [turnOffKeepaliveStep],
+      },
+      {
+        title: 'The pod sets a sysctl that counts as unsafe',
+        appliesToComponents: componentsInAndOutsideVcluster,
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The message names the sysctl.',
+        steps: [
+          {
+            text: 'Remove that sysctl from the security context of the pod, or ask an administrator to add it to allowedUnsafeSysctls of the kubelets.',
+          },
+          {
+            text: 'In a control plane, the keepalive sysctls come from the wizard’s switch “Recover faster from a dead etcd member”, and need Kubernetes 1.29.',
+          },
+        ],
       },
     ],
   },

@@ -1,5 +1,6 @@
 import { componentsInAndOutsideVcluster } from '../shared-conditions.ts'
 import type { RepairStep, Symptom } from '../symptom.ts'
+import { policyRejectsSysctlsCause } from './keepalive.ts'
 
 // The known messages that appear when a webhook or policy rejects or changes an object.
 
@@ -60,6 +61,7 @@ export const webhookSymptoms: readonly Symptom[] = [
           },
         ],
       },
+      policyRejectsSysctlsCause,
     ],
   },
   // Source: apiserver admission/plugin/policy/validating.
