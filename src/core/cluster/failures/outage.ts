@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import type { Pod } from './placement.ts'
 
 /** With `pods`, some find no node, which an autoscaler may still change. */
 export type OutageScope = 'api' | 'workloads' | 'dns' | 'pods'
@@ -15,7 +16,9 @@ export interface Outage {
   readonly detail: string
 }
 
-export function describeRoomlessPods(count: number): string {
+/** Counts every Pending pod, as the status does, even if some of them would also wait on larger nodes. */
+export function describeRoomlessPods(pods: readonly Pod[]): string {
+  const count = pods.filter(({ node }) => !node).length
   return count === 1 ? t`1 pod does not fit the nodes` : t`${count} pods do not fit the nodes`
 }
 

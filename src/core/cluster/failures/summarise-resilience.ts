@@ -120,7 +120,7 @@ function describeUnscheduledPods(installation: InstallationModel): string | null
   if (isApiDown || installation.hasEmptyPool) return describeAssumedShortage(installation)
   const pendingPodCount = pods.filter(({ node }) => !node).length
   if (pendingPodCount === 0) return outage?.title ?? null
-  if (roomlessPodCount > 0) return describeRoomlessPods(pendingPodCount)
+  if (roomlessPodCount > 0) return describeRoomlessPods(pods)
   return pendingPodCount === 1 ? t`1 pod cannot be scheduled` : t`${pendingPodCount} pods cannot be scheduled`
 }
 

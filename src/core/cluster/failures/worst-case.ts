@@ -99,9 +99,9 @@ function limitVerdict(
   { nodes, workloads, outage }: InstallationModel,
 ): WorstCaseVerdict {
   const outageFields = outage && { tone: outage.tone, title: outage.title }
-  const roomlessPodCount = nodes.some(({ size }) => size) ? fitPods(nodes, workloads).roomlessPodCount : 0
-  if (roomlessPodCount === 0) return { ...verdict, ...outageFields }
-  const title = describeRoomlessPods(roomlessPodCount)
+  const fit = nodes.some(({ size }) => size) ? fitPods(nodes, workloads) : null
+  if (!fit || fit.roomlessPodCount === 0) return { ...verdict, ...outageFields }
+  const title = describeRoomlessPods(fit.pods)
   return { tone: 'warning', title, toleratedNodeFailures: 0, crowdedPodNames: [], ...outageFields }
 }
 

@@ -27,6 +27,7 @@ function judge(patch: ConfigPatch) {
   const drawnPods = placePods(model.nodes, switchToWorstPlacement(model).workloads)
   return {
     picture: judgeWorstCaseSurvival(model).tone,
+    headline: judgeWorstCaseSurvival(model).title,
     pending: drawnPods.filter(({ node }) => !node).length,
     whatIf: summariseResilience(model),
     stopped: describeFailureEffects(model, null)
@@ -66,6 +67,11 @@ test.each<[string, ConfigPatch, object]>([
       step: 'Pods without a node',
       reason: expect.stringMatching(/^Each node needs 1 CPU, but has 0.94\./),
     },
+  ],
+  [
+    '2 small nodes, where some pods also lack a node of their own',
+    nodesOf(2, '940m'),
+    { statusTitle: '4 pods cannot run', headline: '4 pods do not fit the nodes', pending: 4 },
   ],
   ['5 small nodes', nodesOf(5, '940m'), { picture: 'warning', pending: 1 }],
   ['6 small nodes, which system pods may fill', nodesOf(6, '940m'), { ...green, hasRoom: null }],

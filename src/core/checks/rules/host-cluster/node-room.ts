@@ -88,7 +88,7 @@ function checkRoom(context: RuleContext): readonly RawFinding[] {
     adviseMachineType(installation, context.cluster.platform),
   ]
   const message = sentences.filter(Boolean).join(' ')
-  return [{ paths: [], configField: 'cluster.nodes', title: describeRoomlessPods(roomlessPodCount), message }]
+  return [{ paths: [], configField: 'cluster.nodes', title: describeRoomlessPods(pods), message }]
 }
 
 /** Says what is missing on the nodes that a Pending pod could otherwise use. */
