@@ -5,6 +5,7 @@ import { forbiddenHostOutput } from '../../core/cluster/host/outputs.fixture.ts'
 import { defaultConfig, type Config } from '../../core/index.ts'
 import { findSingleInstallerFileName } from '../base/text/installer-file-name.ts'
 import { setExportOptions } from '../base/export/export-options.ts'
+import { getWizardState } from '../base/state/store.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
 import { buildBackupJobManifest, defaultBackupJob } from '../../core/chart/generators/backup-job.ts'
 
@@ -155,15 +156,18 @@ test('says that embedded etcd needs vCluster Platform, and offers the free store
   expect(screen.queryByText(/vCluster Platform/)).toBeNull()
 })
 
-test('a production cluster without backups is told so in the summary', async () => {
+test('a production cluster without backups is told so, and led to that control', async () => {
   const overrides = {
     controlPlane: {
       statefulSet: { highAvailability: { replicas: 3 } },
       backingStore: { etcd: { deploy: { enabled: true } } },
     },
   }
-  await openInstall({ ...named, overrides })
-  expect(screen.getByRole('button', { name: /^Summary/ }).textContent).toContain('loses all data')
+  const page = await openInstall({ ...named, overrides })
+  screen.getByText('No backups. Deleting the namespace loses all data.')
+  await page.user.click(screen.getByRole('button', { name: 'Configure backups' }))
+  await waitFor(() => expect(document.activeElement?.closest('[data-path="backups"]')).toBeTruthy())
+  expect(getWizardState().config.overrides).toEqual(overrides)
 })
 
 test('asks first, then shows the commands, and ends with what is optional', async () => {
