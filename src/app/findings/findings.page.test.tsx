@@ -1,6 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { assert, beforeAll, expect, test } from 'vitest'
 import { parseKubectlOutput } from '../../core/cluster/host/index.ts'
+import { emptyHostFacts } from '../../core/checks/engine/example-config.ts'
 import { recordedOutput } from '../recorded-outputs.fixture.tsx'
 import { applyPatch, defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, type TestPage, clickWhenEnabled } from '../page.fixture.tsx'
@@ -158,4 +159,33 @@ test('each requirement that the status counts is named', async () => {
   const main = within(screen.getByRole('main'))
   await main.findByRole('heading', { name: '1 host requirement not met' })
   main.getByText('The Secret login exists in elsewhere')
+})
+
+test('the warning about a hard disk leads to Host cluster if no SSD is known', async () => {
+  const overrides = {
+    controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass: 'hdd' } } } },
+  }
+  const page = await openFindings({ ...defaultConfig, overrides })
+  await page.user.click(rowOf('storageclass-hdd').getByRole('button', { name: 'Check the host cluster' }))
+  expect(await screen.findByRole('dialog', { name: 'Host cluster' })).toBeTruthy()
+})
+
+test('the default class replaces a hard disk only after a confirmation', async () => {
+  const overrides = {
+    controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass: 'hdd' } } } },
+  }
+  const storageClasses = ['hdd', 'other'].map((name) => ({
+    name,
+    provisioner: 'example.com/a',
+    isDefault: name === 'other',
+    disk: null,
+  }))
+  const page = await openFindings({
+    ...defaultConfig,
+    overrides,
+    host: { ...emptyHostFacts, storageClasses },
+  })
+  await page.user.click(rowOf('storageclass-hdd').getByRole('button', { name: 'Use the default class' }))
+  await screen.findByRole('dialog', { name: 'Use the default class' })
+  expect(getWizardState().config.overrides).toEqual(overrides)
 })

@@ -2,11 +2,14 @@ import { describeHost } from './describe-host.ts'
 import { t } from '../../i18n/index.ts'
 import {
   type Config,
+  describeMixedMachines,
+  describePassedOverHardDisks,
   diffValues,
   findHostStorageClass,
   findUnmetKubeVersionForClass,
   type Path,
   getAtPath,
+  limitHostToVolumeNodes,
 } from '../../core/index.ts'
 import type { HostFacts } from '../../core/cluster/host/index.ts'
 import { findSettingTitle } from '../base/text/setting-title.ts'
@@ -28,7 +31,7 @@ export function describeChangedValues(before: Config, after: Config): readonly s
     const [oldClass, newClass] = [readClass(before, path), readClass(after, path)]
     const change =
       newClass === '' ? t`The default storage class now applies.` : t`The storage class is now ${newClass}.`
-    sentences.add(`${change} ${explainClassChange(oldClass, newClass, after.cluster, host)}`)
+    sentences.add(`${change} ${explainClassChange(oldClass, newClass, after, host)}`)
   }
   if (otherTitles.size > 0)
     sentences.add(t`Changed to suit ${describeHost(host)}: ${[...otherTitles].join(', ')}`)
@@ -43,12 +46,17 @@ function readClass({ overrides }: Config, path: Path): string {
 function explainClassChange(
   oldClass: string,
   newClass: string,
-  { platform, kubeVersion }: Config['cluster'],
+  { cluster, overrides }: Config,
   host: HostFacts,
 ): string {
+  const { platform, kubeVersion } = cluster
   if (host.storageClasses) {
-    if (!findHostStorageClass(newClass, host))
-      return t`None of the existing classes fits, so you must create it.`
+    const known = { cluster, host: limitHostToVolumeNodes(host, overrides) }
+    if (!findHostStorageClass(newClass, host)) {
+      const advice =
+        describeMixedMachines(known) ?? t`None of the existing classes fits, so you must create it.`
+      return [advice, describePassedOverHardDisks(known)].filter(Boolean).join(' ')
+    }
     if (oldClass !== '' && !findHostStorageClass(oldClass, host))
       return t`The host cluster has no storage class ${oldClass}.`
     return t`Of the existing classes, it suits the data and the nodes best.`

@@ -24,6 +24,7 @@ import type { InstallContributions } from '../cluster/needs/prerequisites.ts'
 import { listAccountPullSecretChecks, listPodReferenceChecks } from '../cluster/needs/references.ts'
 import { findPrivateRegistries, buildRegistryCheck } from '../cluster/needs/registries.ts'
 import { listStorageChecks } from '../cluster/needs/storage.ts'
+import { limitHostToVolumeNodes } from '../cluster/needs/disks/volume-nodes.ts'
 import { listTenantWorkloadChecks } from '../cluster/needs/workloads.ts'
 import { read } from '../text/values/tree.ts'
 import { listSafeguardChecks } from '../cluster/needs/aks-safeguards.ts'
@@ -124,8 +125,9 @@ function collectChecks(input: CheckInput, imageCopyCommands: string): readonly H
   const exampleRegistryAddress = privateRegistries[0]?.address
   const podChecks = listPodChecks(input, exampleRegistryAddress)
   const settingChecks = listChecksForSettings(input)
+  const volumeHost = limitHostToVolumeNodes(hostFacts, installation.effectiveValues)
   return [
-    ...omitChecks(listStorageChecks(renderedObjects, { cluster, host: hostFacts }), isObjectProvided),
+    ...omitChecks(listStorageChecks(renderedObjects, { cluster, host: volumeHost }), isObjectProvided),
     ...privateRegistries.map((registry) => buildRegistryCheck(registry, imageCopyCommands)),
     ...listNamespaceChecks(release, [...podChecks, ...settingChecks]),
     ...podChecks,

@@ -78,7 +78,7 @@ export function keepDecidedValues(
   return applyPatch(after, { edits })
 }
 
-const classPaths = [...proposedSettings]
+export const classPaths = [...proposedSettings]
   .filter((path) => path.endsWith(storageClassId))
   .map((path) => path.split('.'))
 

@@ -14,6 +14,7 @@ import { answerQuestionsImpliedByFix } from '../steps/backing-store/prepare-fix.
 import { presetQuestion, buildTeamQuestion } from '../steps/start/start-questions.ts'
 import { buildRenamePatch, applyPatchAndAdapt } from '../steps/start/adapt-to-cluster.ts'
 import { keepPurposeOrAdoptFromStartingPoint, markPurposeAsUserChosen } from '../steps/start/purpose.ts'
+import { adaptProposedClass } from '../steps/persistence/proposed-class.ts'
 import type { FormState } from '../form/step.ts'
 import type { Action, AnswerAction } from './action.ts'
 import {
@@ -55,15 +56,13 @@ export { readSelectedAndOwnValuesAnswers } from '../steps/start/preset-guarantee
  */
 export function performAction(config: Config, action: Action, environment: ActionEnvironment): Config {
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
-  const handledConfig = followProposal(
-    config,
-    runActionHandler(config, action, patch, environment),
-    action,
-    patch,
-  )
+  const changedConfig = runActionHandler(config, action, patch, environment)
+  const handledConfig = followProposal(config, changedConfig, action, patch)
   // Forgetting an option rewrites the file's heading, which must not happen under the cursor.
   const newConfig = patch.text === undefined ? forgetUnmetOption(handledConfig, environment) : handledConfig
-  const fittedConfig = fitToChart(config, newConfig, action, patch)
+  const fittedConfig = bringsOwnValues(action, patch)
+    ? newConfig
+    : fitToChart(config, adaptProposedClass(config, newConfig))
   return settlePurpose(config, noteDecisions(config, fittedConfig, action, patch), action, patch)
 }
 
@@ -123,8 +122,7 @@ export function explainImpossibleAnswer(
 }
 
 /** Drops what the wizard wrote although the chart lacks it. Values from the user or the team stay. */
-function fitToChart(oldConfig: Config, newConfig: Config, action: Action, patch: ConfigPatch): Config {
-  if (bringsOwnValues(action, patch)) return newConfig
+function fitToChart(oldConfig: Config, newConfig: Config): Config {
   const overrides = omitRemovedSettings(newConfig.overrides, newConfig.chart, oldConfig.overrides)
   return overrides === newConfig.overrides ? newConfig : applyPatch(newConfig, { overrides })
 }

@@ -6,6 +6,7 @@ import {
   isStorageClassUsable,
   findUnmetKubeVersionForClass,
   chooseStartingPointStorageClass,
+  limitHostToVolumeNodes,
   type Platform,
   toMinor,
   getTestedKubernetesRange,
@@ -163,8 +164,9 @@ function listHardDiskClasses(platform: Platform): readonly Suggestion[] {
  * Suggests the storage classes of the host cluster. If they are unknown, suggests the usual classes of its
  * platform or, without a platform, those of the major clouds and of self-managed clusters.
  */
-export const suggestStorageClassNames: SuggestionProvider = ({ cluster, host }) => {
+export const suggestStorageClassNames: SuggestionProvider = ({ cluster, host: wholeHost, overrides }) => {
   const { platform, kubeVersion } = cluster
+  const host = limitHostToVolumeNodes(wholeHost, overrides)
   if (host?.storageClasses) {
     const bestClassName = chooseStartingPointStorageClass({ cluster, host })
     return rankHostStorageClasses(

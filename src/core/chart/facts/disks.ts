@@ -6,10 +6,11 @@ import type { Platform } from './platform.ts'
  * The CSI drivers of cloud disks. EKS has two: the EBS CSI add-on, and the driver that is built into EKS Auto
  * Mode, which cannot use the volumes of that add-on.
  * Source: awsdocs/amazon-eks-user-guide storage/ebs-csi.adoc, automode/create-storage-class.adoc; the GKE
- * manual.
+ * manual; azuredisk-csi-driver deploy/example/storageclass-azuredisk-csi.yaml.
  * @checked 2026-12-25
  */
 export const cloudDiskDrivers = {
+  azure: 'disk.csi.azure.com',
   ebsAddOn: 'ebs.csi.aws.com',
   ebsAutoMode: 'ebs.csi.eks.amazonaws.com',
   google: 'pd.csi.storage.gke.io',
@@ -22,7 +23,7 @@ export const cloudDiskDrivers = {
  */
 export const csiDriversByInTreePlugin: Readonly<Record<string, string>> = {
   'kubernetes.io/aws-ebs': cloudDiskDrivers.ebsAddOn,
-  'kubernetes.io/azure-disk': 'disk.csi.azure.com',
+  'kubernetes.io/azure-disk': cloudDiskDrivers.azure,
   'kubernetes.io/azure-file': 'file.csi.azure.com',
   'kubernetes.io/cinder': 'cinder.csi.openstack.org',
   'kubernetes.io/gce-pd': cloudDiskDrivers.google,
@@ -42,17 +43,26 @@ export const googleMachineTypePatterns = {
   noHyperdisk: /^(?:e2|n1|n2d?|t2[ad]|c2d?)-/,
 } as const
 
+/**
+ * Matches the machine types of Azure that cannot attach a Premium SSD, such as `Standard_D4_v5`. The others
+ * have an `s` after their number of CPUs, or an `S` in older families such as `DS2`.
+ * Source: Azure's manual, "Azure virtual machine sizes naming conventions".
+ * @checked 2027-01-08
+ */
+export const azureMachineWithoutPremiumPattern = /^Standard_[A-RT-Z]+\d[^s_]*(?:_|$)/
+
 /** The disk type for machines without persistent disks. People give its storage class the same name. */
 export const hyperdiskBalanced = 'hyperdisk-balanced'
 
 /**
  * The disk types behind the usual names of storage classes. We go by the name if the parameters of a class
  * are unknown, or if the class does not exist yet.
- * Source: aws-ebs-csi-driver docs/parameters.md; the manuals of EKS and GKE; OpenShift 4.20, "GCP PD CSI
- * Driver Operator".
+ * Source: aws-ebs-csi-driver docs/parameters.md; the manuals of AKS, EKS and GKE; OpenShift 4.20, "GCP PD
+ * CSI Driver Operator".
  * @checked 2026-12-25
  */
 const diskTypesByClassName: Readonly<Partial<Record<Platform, Readonly<Record<string, string>>>>> = {
+  aks: { 'managed-csi': 'StandardSSD_LRS', 'managed-csi-premium': 'Premium_LRS' },
   eks: { gp3: 'gp3', 'ebs-gp3': 'gp3', 'auto-ebs-sc': 'gp3' },
   gke: {
     standard: 'pd-standard',

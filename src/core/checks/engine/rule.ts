@@ -194,6 +194,8 @@ export interface RawFinding {
   readonly alternatives?: readonly Fix[]
   /** The section of the runbook that finds out what the finding leaves open. The page links to it. */
   readonly runbookSectionId?: 'disks'
+  /** Only facts about the host cluster can give a fix. The page has a button that asks for them. */
+  readonly leadsToHostCluster?: true
   /** The message says what the change takes on a running cluster, so it needs no general caution. */
   readonly namesWayOut?: true
   /** What to do if a plain upgrade cannot make the change. Set only in the web page. */

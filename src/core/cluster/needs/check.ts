@@ -55,6 +55,8 @@ interface HostCheckHelp {
   readonly text: string
   /** `commands` are only needed if the check fails, whereas a `preparation` is always needed first. */
   readonly kind: 'manifest' | 'commands' | 'preparation'
+  /** For a storage class: why creating it may not be enough. */
+  readonly caution?: string
   /** For a Secret: the words in capitals that the user must replace in `text`. */
   readonly placeholders?: readonly string[]
   /** The same help for another kind of host cluster, shown while it is unknown which kind the user has. */

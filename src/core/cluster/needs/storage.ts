@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { readAsWorkload, type Workload } from '../topology/workloads.ts'
-import { cloudDiskDrivers, hyperdiskBalanced, guessDiskType } from '../../chart/facts/disks.ts'
+import { cloudDiskDrivers, hyperdiskBalanced } from '../../chart/facts/disks.ts'
 import {
   firstKubernetesVersions,
   isBuiltInStorageClass,
@@ -11,6 +11,12 @@ import type { JsonObject } from '../../text/json.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { type HostCheck, buildClusterObjectCheck } from './check.ts'
+import {
+  type ClassToCreate,
+  describeMixedMachines,
+  findClassToCreate,
+  formatClassManifest,
+} from './disks/class-to-create.ts'
 import { detectEbsDriver, findHostStorageClass, type StatedAndReadHostFacts } from './fitting-class.ts'
 import { findContradictingPlatform } from '../host/find-platform.ts'
 import type { HostFacts } from '../host/host-facts.ts'
@@ -48,7 +54,7 @@ export function listStorageChecks(
   const classChecks = classNamesToCheck.map((className) =>
     className === unsetClassName
       ? buildDefaultClassCheck(platform)
-      : buildNamedClassCheck(className, platform, ebsDriver),
+      : buildNamedClassCheck(className, { cluster, host: hostFacts }),
   )
   return platform === 'eks' ? [buildEbsDriverCheck(ebsDriver), ...classChecks] : classChecks
 }
@@ -57,8 +63,8 @@ export function listStorageChecks(
 export const offersClassManifest = ({ requiredObject, help }: HostCheck): boolean =>
   requiredObject.kind === 'StorageClass' && help?.kind === 'manifest'
 
-export const describeClassToCreate = ({ requiredObject: { name } }: HostCheck): string =>
-  t`Create ${name} first, unless it exists.`
+export const describeClassToCreate = ({ requiredObject: { name }, help }: HostCheck): string =>
+  [t`Create ${name} first, unless it exists.`, help?.caution].filter(Boolean).join(' ')
 
 export const ebsDriverRuleId = 'storageclass-eks-driver'
 
@@ -174,55 +180,30 @@ function buildDefaultClassCheck(platform: Platform | null): HostCheck {
   }
 }
 
-/**
- * Builds the check that a class exists. For two disk types, the check also offers a manifest that creates the
- * class: Google's Hyperdisk, and gp3 on EKS.
- */
-function buildNamedClassCheck(className: string, platform: Platform | null, ebsDriver: EbsDriver): HostCheck {
+/** Builds the check that a class exists, with its manifest if the user may have to create it. */
+function buildNamedClassCheck(className: string, known: StatedAndReadHostFacts): HostCheck {
   const check = { ...buildClusterObjectCheck('StorageClass', className), ruleId: 'storageclass-not-builtin' }
-  const diskType = guessDiskType(className, platform)
-  if (diskType === hyperdiskBalanced) {
-    return { ...check, help: buildManifestHelp(className, diskType, cloudDiskDrivers.google) }
-  }
-  if (diskType !== 'gp3') return check
-  if (ebsDriver !== null) return { ...check, help: buildManifestHelp(className, diskType, ebsDriver) }
-  return { ...check, help: buildHelpForEitherEbsDriver(className) }
+  const classToCreate = findClassToCreate(className, known)
+  if (!classToCreate) return check
+  const help = buildManifestHelp(classToCreate)
+  if (known.host?.storageClasses) return { ...check, help }
+  // The platforms include classes for the other disk types, so only the facts can show that one is missing.
+  if (![hyperdiskBalanced, 'gp3'].includes(classToCreate.diskType)) return check
+  // Without the classes, no finding says this.
+  const caution = describeMixedMachines(known)
+  return { ...check, help: { ...help, ...(caution && { caution }) } }
 }
 
 /**
- * Offers a gp3 class if we do not know the EBS driver. The main manifest is for the add-on, and a variant is
- * for Auto Mode.
+ * Offers the manifest of a class. The label is the text of the button that copies it. If we do not know the
+ * EBS driver, the main manifest is for the add-on, and a variant is for Auto Mode.
  */
-function buildHelpForEitherEbsDriver(className: string): NonNullable<HostCheck['help']> {
+function buildManifestHelp(classToCreate: ClassToCreate): NonNullable<HostCheck['help']> {
+  const { driver } = classToCreate
   const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
-  const addOnDriverWithYamlComment = `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`
-  return {
-    ...buildManifestHelp(className, 'gp3', addOnDriverWithYamlComment),
-    otherHostVariant: {
-      label: t`Copy it for Auto Mode`,
-      text: formatClassManifest(className, 'gp3', ebsAutoMode),
-    },
-  }
-}
-
-/**
- * Offers the manifest of a class. `provisionerYaml` is the YAML text after `provisioner:`. For a manifest,
- * the label is the text of the button that copies it.
- */
-function buildManifestHelp(className: string, diskType: string, provisionerYaml: string) {
-  const text = formatClassManifest(className, diskType, provisionerYaml)
-  return { label: t`Copy its manifest`, kind: 'manifest', text } as const
-}
-
-function formatClassManifest(className: string, diskType: string, provisionerYaml: string): string {
-  return `apiVersion: storage.k8s.io/v1
-kind: StorageClass
-metadata:
-  name: ${className}
-provisioner: ${provisionerYaml}
-parameters:
-  type: ${diskType}${diskType === 'gp3' ? '\n  encrypted: "true"' : ''}
-volumeBindingMode: WaitForFirstConsumer
-allowVolumeExpansion: true
-`
+  const text = formatClassManifest(classToCreate, driver ?? `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`)
+  const help = { label: t`Copy its manifest`, kind: 'manifest', text } as const
+  if (driver !== null) return help
+  const autoModeText = formatClassManifest(classToCreate, ebsAutoMode)
+  return { ...help, otherHostVariant: { label: t`Copy it for Auto Mode`, text: autoModeText } }
 }

@@ -74,7 +74,7 @@ test.each<[about: string, id: string, overrides: JsonObject, changes: Partial<Co
     'eks-auto/host',
     {},
     {},
-    'error storageclass-missing: The host cluster has no default storage class for the control plane. Create a storage class for the driver ebs.csi.eks.amazonaws.com.',
+    'error storageclass-missing: The host cluster has no default storage class for the control plane. Create a storage class such as gp3, with the disk type gp3. It needs the driver ebs.csi.eks.amazonaws.com.',
   ],
   [
     'a class for another driver',

@@ -12,6 +12,7 @@ import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/ru
 import {
   formatUseOrCreateClassAdvice,
   buildBetterClassFixField,
+  readFactsForClaim,
   resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 import { formatComponentName } from '../../engine/wording.ts'
@@ -205,11 +206,10 @@ function checkDriversInstalled(context: RuleContext): readonly RawFinding[] {
 }
 
 function findIncompatibleClaims(context: RuleContext): readonly IncompatibleClaim[] {
-  const { host } = context
-  if (!host) return []
   const claims: IncompatibleClaim[] = []
   for (const { hostClass, classSetting } of resolveEffectiveStorageClasses(context)) {
-    if (!hostClass) continue
+    const { host } = readFactsForClaim(context, classSetting)
+    if (!host || !hostClass) continue
     const { machines, affectsAllNodes } = findIncompatibleMachines(getGoogleDiskType(hostClass), host)
     if (machines.length > 0)
       claims.push({ claimClass: classSetting, machineTypes: machines, affectsAllNodes })
@@ -226,7 +226,7 @@ function reportUnusableClass(
   claimClass: StorageClassSetting,
   explanation: string,
 ): RawFinding {
-  const advice = formatUseOrCreateClassAdvice(context, claimClass.className)
+  const advice = formatUseOrCreateClassAdvice(context, claimClass)
   return {
     paths: [claimClass.path],
     message: `${explanation} ${advice}`,

@@ -7,6 +7,7 @@ import {
   recommendStorageClass,
   detectEbsDriver,
   findIncompatibleMachines,
+  type StatedAndReadHostFacts,
 } from '../../../cluster/needs/fitting-class.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
@@ -18,6 +19,7 @@ import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/ru
 import {
   formatUseOrCreateClassAdvice,
   buildBetterClassFixField,
+  readFactsForClaim,
   resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 
@@ -185,7 +187,7 @@ function checkClassNeedsNewerKubernetes(
 }
 
 function reportUnusableClass(context: RuleContext, setting: StorageClassSetting, reason: string): RawFinding {
-  const advice = formatUseOrCreateClassAdvice(context, setting.className)
+  const advice = formatUseOrCreateClassAdvice(context, setting)
   return {
     paths: [setting.path],
     message: `${reason} ${advice}`,
@@ -214,15 +216,15 @@ function describeEbsDriverNeeds(driver: string | null): string {
 
 /** Reports classes that use Google's Persistent Disks, whose types start with `pd-`. */
 function checkPersistentDisks(context: RuleContext): readonly RawFinding[] {
-  if (areHostFactsConclusive(context)) return []
   return resolveEffectiveStorageClasses(context)
     .map(({ classSetting }) => classSetting)
+    .filter((claimClass) => !areHostFactsConclusive(readFactsForClaim(context, claimClass)))
     .filter(({ className }) => guessDiskType(className, context.cluster.platform)?.startsWith('pd-'))
     .map((claimClass) => reportPersistentDisk(context, claimClass))
 }
 
 /** Checks whether we know enough about the real machines to do without general advice on disk types. */
-function areHostFactsConclusive({ host }: RuleContext): boolean {
+function areHostFactsConclusive({ host }: StatedAndReadHostFacts): boolean {
   const areMachineTypesKnown = host?.nodes?.some(({ machine }) => machine) === true
   if (!areMachineTypesKnown) return false
   // With the real classes, the rule `storageclass-disk-unsupported` reports machines that do not fit.
@@ -233,7 +235,7 @@ function areHostFactsConclusive({ host }: RuleContext): boolean {
 
 function reportPersistentDisk(context: RuleContext, setting: StorageClassSetting): RawFinding {
   const reason = t`N4, C4 and newer machines of Google Cloud cannot attach the disks of ${setting.className}.`
-  const recommendedClass = recommendStorageClass(context, setting.className)
+  const recommendedClass = recommendStorageClass(readFactsForClaim(context, setting), setting.className)
   if (recommendedClass !== gkeDynamicClassName) {
     const advice = t`For those, create a storage class with the disk type ${hyperdiskBalanced}.`
     return { paths: [setting.path], message: `${reason} ${advice}` }

@@ -1,7 +1,9 @@
 import { assert, expect, test } from 'vitest'
 import { loadChartOfMinor } from '../../../chart/load-version.ts'
-import { defaultConfig } from '../../../config.ts'
+import { applyPatch } from '../../../apply.ts'
+import { type Config, defaultConfig } from '../../../config.ts'
 import { derive } from '../../../derive.ts'
+import { emptyHostFacts } from '../../engine/example-config.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample } from '../../engine/rule.ts'
 
@@ -44,3 +46,38 @@ test.each([
     expect(listFindings(ruleExample.volumeClaim({ storageClass }))).toEqual([[`storageclass-${rule}`, false]])
   },
 )
+
+const hostClass = (name: string, provisioner: string, isDefault = true) => ({
+  name,
+  provisioner,
+  isDefault,
+  disk: null,
+})
+const [defaultFix, hostButton] = ['confirm: Use the default class', 'Host cluster']
+
+test.each([
+  { about: 'unread classes', others: null, button: hostButton },
+  { about: 'no default', others: [], button: hostButton },
+  { about: 'a local default', others: [hostClass('node', 'rancher.io/local-path')], button: defaultFix },
+  { about: 'a slow default', others: [hostClass('slow', 'example.com/a')], button: hostButton },
+  { about: 'a file share as default', others: [hostClass('share', 'nfs.csi.k8s.io')], button: hostButton },
+  { about: 'a default without its driver', others: [hostClass('a', 'ebs.csi.aws.com')], button: hostButton },
+  { about: 'an SSD', others: [hostClass('ssd', 'rbd.csi.ceph.com')], button: 'confirm: Use ssd' },
+  { about: 'a running cluster', others: [hostClass('node', 'rancher.io/local-path')], isUpgrade: true },
+])('the button for a hard disk with $about', async ({ others, button, isUpgrade = false }) => {
+  const chart = await loadChartOfMinor(defaultConfig.chart)
+  assert(chart)
+  const storageClasses = others && [hostClass('hdd', 'example.com/a', false), ...others]
+  const config = {
+    ...defaultConfig,
+    overrides: ruleExample.etcdVolumeClaim({ storageClass: 'hdd' }).overrides ?? {},
+    release: { ...defaultConfig.release, isUpgrade },
+    host: { ...emptyHostFacts, storageClasses, csiDrivers: [] },
+  }
+  const findWarning = (at: Config) =>
+    derive(at, chart).findings.find(({ rule }) => rule === 'storageclass-hdd')
+  const { fix, leadsToHostCluster } = findWarning(config) ?? assert.fail()
+  const buttons = [fix && `${fix.kind}: ${fix.title}`, leadsToHostCluster && hostButton]
+  expect(buttons.filter(Boolean)).toEqual(button ? [button] : [])
+  expect(fix && findWarning(applyPatch(config, fix.patch))).toBeUndefined()
+})

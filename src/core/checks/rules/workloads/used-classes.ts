@@ -4,16 +4,19 @@ import {
   type VolumeContext,
   listStorageClassSettings,
 } from '../../../cluster/topology/volumes.ts'
-import { cloudDiskDrivers, hyperdiskBalanced } from '../../../chart/facts/disks.ts'
 import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { classifyStorageClass, type StorageKind } from '../../../chart/facts/storage-classes.ts'
 import type { HostStorageClass } from '../../../cluster/host/host-facts.ts'
 import {
   recommendStorageClass,
-  detectEbsDriver,
   findHostStorageClass,
-  findIncompatibleMachines,
+  type StatedAndReadHostFacts,
 } from '../../../cluster/needs/fitting-class.ts'
+import {
+  adviseClassToCreate,
+  describePassedOverHardDisks,
+} from '../../../cluster/needs/disks/class-to-create.ts'
+import { limitHostToVolumeNodes } from '../../../cluster/needs/disks/volume-nodes.ts'
 import type { RawFinding, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
@@ -79,16 +82,25 @@ function resolveClass(
   }
 }
 
+/** Returns what is known about the host cluster, with only the nodes that may attach this claim's volumes. */
+export function readFactsForClaim(
+  { cluster, host, values }: StorageContext,
+  { claimSettings }: StorageClassSetting,
+): StatedAndReadHostFacts {
+  return { cluster, host: limitHostToVolumeNodes(host, values, claimSettings.componentName) }
+}
+
 /**
  * Builds the `fix` field of a finding, which switches to a better class of the host cluster or its platform.
  * The result is `{}` if there is none. The fix needs confirmation, because the class of an existing volume
  * cannot be changed.
  */
 export function buildBetterClassFixField(
-  { path, className }: StorageClassSetting,
+  setting: StorageClassSetting,
   context: RuleContext,
 ): Pick<RawFinding, 'fix'> {
-  const recommendedClass = recommendStorageClass(context, className)
+  const { path, className } = setting
+  const recommendedClass = recommendStorageClass(readFactsForClaim(context, setting), className)
   if (recommendedClass === null || recommendedClass === className) return {}
   return { fix: fix.toConfirm(t`Use ${recommendedClass}`, editValue.set(path, recommendedClass)) }
 }
@@ -97,26 +109,17 @@ export function buildBetterClassFixField(
  * Returns a sentence to append to a message, such as ` Use fast.`, if the host cluster is known to have a
  * better class.
  */
-export function formatBetterHostClassAdvice(context: RuleContext, currentClass: string): string {
+export function formatBetterHostClassAdvice(context: RuleContext, setting: StorageClassSetting): string {
   if (!context.host?.storageClasses) return ''
-  const recommendedClass = recommendStorageClass(context, currentClass)
+  const recommendedClass = recommendStorageClass(readFactsForClaim(context, setting), setting.className)
   return recommendedClass === null ? '' : ` ${t`Use ${recommendedClass}`}.`
 }
 
-/** Returns a sentence that names another class to use, or else the one to create. */
-export function formatUseOrCreateClassAdvice(context: RuleContext, currentClass: string): string {
-  const { host, cluster } = context
-  const recommendedClass = recommendStorageClass(context, currentClass)
+/** Names another class to use, or else the one to create, and why no hard disk is offered instead. */
+export function formatUseOrCreateClassAdvice(context: RuleContext, setting: StorageClassSetting): string {
+  const known = readFactsForClaim(context, setting)
+  const recommendedClass = recommendStorageClass(known, setting.className)
   if (recommendedClass !== null) return `${t`Use ${recommendedClass}`}.`
-
-  // EKS Auto Mode needs a class for its own driver. We look for that driver if the platform is EKS, or if the
-  // CSI drivers of the host cluster are known.
-  const canDetectEbsDriver = cluster.platform === 'eks' || Boolean(host?.csiDrivers)
-  const driver = canDetectEbsDriver ? detectEbsDriver(host) : null
-  if (driver === cloudDiskDrivers.ebsAutoMode) return `${t`Create a storage class for the driver ${driver}`}.`
-
-  // Machines that cannot attach Persistent Disks (`pd-ssd`) need Hyperdisk.
-  const needsHyperdisk = host && findIncompatibleMachines('pd-ssd', host).machines.length > 0
-  if (needsHyperdisk) return t`Create a storage class with the disk type ${hyperdiskBalanced}.`
-  return `${t`Create a storage class`}.`
+  const advice = adviseClassToCreate(setting.className, known) ?? `${t`Create a storage class`}.`
+  return [advice, describePassedOverHardDisks(known)].filter(Boolean).join(' ')
 }
