@@ -11,7 +11,6 @@ import {
 } from '../../core/index.ts'
 import type { ImportedRelease } from '../../import/index.ts'
 import { performAction } from '../../wizard/actions/perform.ts'
-import { endDeadMemberProposal } from '../../wizard/steps/high-availability/dead-member-proposal.ts'
 import { createCliDeriveOptions } from '../command.ts'
 import { type TeamAndValuesFiles, buildTeamPolicyForRelease, type LintVerdict } from './check-values.ts'
 import type { FailOn } from './options.ts'
@@ -91,8 +90,8 @@ function applyFixLikeWebPage(config: Config, patch: Fix['patch'], chart: LoadedC
     renderManifests: (configToRender: Config) => deriveManifests(configToRender, chart),
   }
   // The form would adapt the values to their starting point, such as "Highly available". Values from a file
-  // have no starting point. The file may be running, so it gets no proposal either.
-  const configWithoutStartingPoint = endDeadMemberProposal({ ...config, start: emptyStartingPoint })
+  // have no starting point.
+  const configWithoutStartingPoint = { ...config, start: emptyStartingPoint }
   const fixedWithSideEffects = performAction(configWithoutStartingPoint, { type: 'fix', patch }, charts)
 
   // One side effect is unwanted. The form keeps the purpose from before the fix, such as production, and

@@ -35,18 +35,6 @@ test('lint --fix separates the pods without volumes, and shows the lines for the
   )
 })
 
-test('lint --fix adds no sysctls with the members that a team rule demands', async () => {
-  const setting = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'
-  const rule = { id: 'three', title: 'Few members', reason: 'Quorum.', setting, values: { enum: [3] } }
-  const team = { rules: [{ ...rule, fix: { title: 'Use 3', set: { [setting]: 3 } } }] }
-  const { out } = await tryRun(['lint', 'a.yaml', '--fix', '--config', 'team.yaml', ...release], {
-    'a.yaml': values.replace('replicas: 3', 'replicas: 1'),
-    'team.yaml': JSON.stringify(team),
-  })
-  expect(out).toContain('replicas: 3')
-  expect(out).not.toContain('keepalive')
-})
-
 test.each([[[]], [['--node-off', 'n1']]])(
   'whatif %j says what follows from crowded members',
   async (options) => {

@@ -4,7 +4,7 @@ import type { Config } from '../../config.ts'
 import { getPlatformFacts } from '../../chart/facts/platform.ts'
 import { classifyStorageClass, type StorageKind, isFileOrObject } from '../../chart/facts/storage-classes.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { findHostStorageClass, isZoneRedundant } from '../needs/fitting-class.ts'
+import { findHostStorageClass, isZoneRedundant } from '../needs/disks/fitting-class.ts'
 import { read } from '../../text/values/tree.ts'
 import type { SimulatedWorkload } from './placement.ts'
 

@@ -17,7 +17,7 @@ import {
   findClassToCreate,
   formatClassManifest,
 } from './disks/class-to-create.ts'
-import { detectEbsDriver, findHostStorageClass, type StatedAndReadHostFacts } from './fitting-class.ts'
+import { detectEbsDriver, findHostStorageClass, type StatedAndReadHostFacts } from './disks/fitting-class.ts'
 import { findContradictingPlatform } from '../host/find-platform.ts'
 import type { HostFacts } from '../host/host-facts.ts'
 

@@ -6,7 +6,7 @@ import {
   getGoogleDiskType,
   findMissingCsiDriver,
   findIncompatibleMachines,
-} from '../../../cluster/needs/fitting-class.ts'
+} from '../../../cluster/needs/disks/fitting-class.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import {

@@ -8,7 +8,7 @@ import {
   detectEbsDriver,
   findIncompatibleMachines,
   type StatedAndReadHostFacts,
-} from '../../../cluster/needs/fitting-class.ts'
+} from '../../../cluster/needs/disks/fitting-class.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import { findCloudOfClass } from '../../../chart/facts/storage-class-names.ts'

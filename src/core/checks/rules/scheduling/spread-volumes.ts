@@ -9,7 +9,7 @@ import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { classifyStorageClass } from '../../../chart/facts/storage-classes.ts'
 import type { HostStorageClass } from '../../../cluster/host/host-facts.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { findHostStorageClass, isZoneRedundant } from '../../../cluster/needs/fitting-class.ts'
+import { findHostStorageClass, isZoneRedundant } from '../../../cluster/needs/disks/fitting-class.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 

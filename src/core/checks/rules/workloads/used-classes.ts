@@ -11,7 +11,7 @@ import {
   recommendStorageClass,
   findHostStorageClass,
   type StatedAndReadHostFacts,
-} from '../../../cluster/needs/fitting-class.ts'
+} from '../../../cluster/needs/disks/fitting-class.ts'
 import {
   adviseClassToCreate,
   describePassedOverHardDisks,

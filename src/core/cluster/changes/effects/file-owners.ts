@@ -1,7 +1,7 @@
 import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { t } from '../../../../i18n/index.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
-import { findHostStorageClass } from '../../needs/fitting-class.ts'
+import { findHostStorageClass } from '../../needs/disks/fitting-class.ts'
 import { readClusterDataVolumes } from '../../topology/components.ts'
 import { findDataLocation } from '../../topology/data-location.ts'
 import { getContextPaths } from '../../topology/pods/host-pods.ts'

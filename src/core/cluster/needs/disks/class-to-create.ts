@@ -18,7 +18,7 @@ import {
   listMachineTypes,
   recommendStorageClass,
   type StatedAndReadHostFacts,
-} from '../fitting-class.ts'
+} from './fitting-class.ts'
 
 // Chooses the storage class that the user must create if the host cluster has none that fits. The starting
 // point, the manifest in Install and the advice of findings all come from here, so that they agree.

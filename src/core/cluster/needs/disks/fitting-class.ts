@@ -1,5 +1,5 @@
-import { listKnownObjects } from '../topology/resources/known-objects.ts'
-import type { StatedClusterFacts } from '../../config.ts'
+import { listKnownObjects } from '../../topology/resources/known-objects.ts'
+import type { StatedClusterFacts } from '../../../config.ts'
 import {
   cloudDiskDrivers,
   googleMachineTypePatterns,
@@ -7,15 +7,19 @@ import {
   csiDriversByInTreePlugin,
   guessDiskType,
   zoneRedundantClassPattern,
-} from '../../chart/facts/disks.ts'
+} from '../../../chart/facts/disks.ts'
 import {
   firstKubernetesVersions,
   isOlderKubernetesVersion,
   findUnmetKubeVersionForClass,
   getPlatformFacts,
-} from '../../chart/facts/platform.ts'
-import { classifyStorageClass, type StorageKind, isFileOrObject } from '../../chart/facts/storage-classes.ts'
-import type { HostFacts, HostStorageClass } from '../host/host-facts.ts'
+} from '../../../chart/facts/platform.ts'
+import {
+  classifyStorageClass,
+  type StorageKind,
+  isFileOrObject,
+} from '../../../chart/facts/storage-classes.ts'
+import type { HostFacts, HostStorageClass } from '../../host/host-facts.ts'
 
 // Chooses a storage class that works on the user's host cluster: its CSI driver is installed, and the nodes
 // can attach its disks.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Platform } from '../../config.ts'
-import type { HostFacts, HostStorageClass } from '../host/host-facts.ts'
-import { chooseStartingPointStorageClass } from './disks/class-to-create.ts'
+import type { Platform } from '../../../config.ts'
+import type { HostFacts, HostStorageClass } from '../../host/host-facts.ts'
+import { chooseStartingPointStorageClass } from './class-to-create.ts'
 import { isZoneRedundant, findIncompatibleMachines, recommendStorageClass } from './fitting-class.ts'
 
 const classOf = (name: string, diskType: string): HostStorageClass => ({
