@@ -173,7 +173,7 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', asy
 function anyPlacement(home: string, app: string): fc.Arbitrary<readonly Edit[]> {
   const matchLabels = { app, release: defaultConfig.release.name }
   const anti = (list: string, weight: number | null, labels = matchLabels): Json => ({
-    podAntiAffinity: { [list]: [buildOnePodPerNodeTerm(labels, weight)] },
+    podAntiAffinity: { [list]: [buildOnePodPerNodeTerm({ matchLabels: labels }, weight)] },
   })
   const affinity = fc.constantFrom<Json>(
     {},

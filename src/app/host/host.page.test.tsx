@@ -38,7 +38,12 @@ test('says what the host cluster must have, and what is known about it', async (
   dialog().getByRole('button', { name: /^Copy.*kubectl get storageclass/ })
   await paste(page, recordedOutput('aks/host'))
   await dialog().findAllByText('Found')
-  expect(dialog().queryByText('Not checked')).toBeNull()
+  const sysctls = dialog().getByRole('combobox', { name: /keepalive sysctls/ })
+  expect(
+    dialog()
+      .getAllByText('Not checked')
+      .map((option) => option.parentElement),
+  ).toEqual([sysctls])
 })
 
 test('the ticks of an earlier draft are still confirmed', async () => {

@@ -81,7 +81,7 @@ test('applies restrictions and the name immediately, and sums up its folds', asy
   await user.clear(name())
   await user.type(name(), 'blue')
   expect(config().release).toMatchObject({ name: 'blue', namespace: 'vcluster-blue' })
-  expect(values()).toContain('release: blue')
+  expect(values()).toContain('# Name blue,')
   await user.type(await screen.findByRole('textbox', { name: 'Your registry' }), 'registry.corp')
   expect(values()).toContain('defaultImageRegistry: registry.corp')
   await user.click(screen.getByRole('button', more))

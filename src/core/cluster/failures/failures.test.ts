@@ -255,7 +255,7 @@ describe('what to do', () => {
     const affinity = {
       podAntiAffinity: {
         requiredDuringSchedulingIgnoredDuringExecution: [
-          buildOnePodPerNodeTerm({ app: 'vcluster', release: 'my-vcluster' }),
+          buildOnePodPerNodeTerm({ matchLabels: { app: 'vcluster', release: 'my-vcluster' } }),
         ],
       },
     }

@@ -12,9 +12,9 @@ import {
   withoutDeadMemberKeys,
 } from './dead-member-values.ts'
 
-// Until the user has a say, the switch "Recover faster from a dead etcd member" is a proposal: on with several
-// members, unless the host cluster is too old for its sysctls. Work that has several members without it is
-// earlier work, or has declined it.
+// Until the user has a say, the switch "Recover faster from a dead etcd member" is a proposal: on with
+// several members, unless the host cluster is too old for its sysctls. Work that has several members without
+// it is earlier work, or has declined it.
 
 interface ActionTraits {
   /** The action says what the values are, as typing in the editor does. */

@@ -9,7 +9,7 @@ import {
   type Json,
   type JsonObject,
 } from '../../../core/index.ts'
-import { valuePaths } from '../../../core/cluster/topology/paths.ts'
+import { getDottedValue } from '../../form/conditions.ts'
 import { parseValuesOrEmpty } from '../start/starting-point-diff.ts'
 
 // Our scheduling rules select their pods in one of two forms: under any release name, or by that name. New
@@ -37,13 +37,13 @@ export function chooseSelectedRelease({ overrides, cluster, start, release }: Co
 }
 
 const podPathByApp = {
-  vcluster: valuePaths.controlPlaneStatefulSet,
-  'vcluster-etcd': valuePaths.etcdStatefulSet,
+  vcluster: 'controlPlane.statefulSet',
+  'vcluster-etcd': 'controlPlane.backingStore.etcd.deploy.statefulSet',
 }
 
 function collectSelectorForms(values: JsonObject): ReadonlySet<SelectorForm> {
   const forms = Object.entries(podPathByApp).flatMap(([app, podPath]) => {
-    const { affinity, topologySpreadConstraints } = asMap(getAtPath(values, [...podPath, 'scheduling']))
+    const { affinity, topologySpreadConstraints } = asMap(getDottedValue(values, `${podPath}.scheduling`))
     const terms = asMap(asMap(affinity)['podAntiAffinity'])
     const rules = [
       ...asList(terms[affinityListKeys.required]),

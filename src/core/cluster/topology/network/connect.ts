@@ -19,9 +19,9 @@ import { readRouteHost } from './api-name.ts'
 
 // Builds `vcluster connect` for a virtual cluster on a host cluster.
 //
-// Without `--server`, the CLI forwards a port to the pod, and takes its number from `exportKubeConfig.server`.
-// That fails unless it is 8443, on which the pod listens. With `--server`, the CLI uses that address, and
-// forwards a port to 8443 only if it runs a command.
+// Without `--server`, the CLI forwards to the pod, and takes the port from `exportKubeConfig.server`. That
+// fails unless it is 8443, on which the pod listens. With `--server`, the CLI uses that address, and forwards
+// a port to 8443 only if it runs a command.
 // Source: loft-sh/vcluster pkg/cli/connect_helm.go@v0.20.0,v0.36.1,v0.38.0, and docs/accuracy.md.
 
 type ConnectConfig = Pick<Config, 'cluster' | 'release' | 'overrides'>

@@ -146,7 +146,7 @@ test('kubectl gets no --namespace that would reject an object', async () => {
 test('a missing node is added first, or its pod is expected to stay Pending', async () => {
   const path =
     'controlPlane.statefulSet.scheduling.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution'
-  const value = [buildOnePodPerNodeTerm({ app: 'vcluster', release: 'dev' })]
+  const value = [buildOnePodPerNodeTerm({ matchLabels: { app: 'vcluster', release: 'dev' } })]
   const two = applyPatch(available, {
     cluster: { nodes: 2 },
     edits: [{ op: 'set', path: path.split('.'), value }],
@@ -157,7 +157,7 @@ test('a missing node is added first, or its pod is expected to stay Pending', as
   expect(accepted.map(({ id }) => id)).toEqual(['check', 'install', 'see', 'connect'])
   expect(accepted[2]?.result).toBe('after a few minutes, you should see 6 Running, 1 Pending')
   const etcdPath = path.replace('statefulSet', 'backingStore.etcd.deploy.statefulSet').split('.')
-  const apart = [buildOnePodPerNodeTerm({ app: 'vcluster-etcd', release: 'dev' })]
+  const apart = [buildOnePodPerNodeTerm({ matchLabels: { app: 'vcluster-etcd', release: 'dev' } })]
   for (const [nodes, words] of [
     [2, 'may stop the API'],
     [1, 'the API will not start'],
@@ -174,7 +174,7 @@ const withValues = (overrides: JsonObject, cluster: Partial<Config['cluster']> =
 })
 
 test('the first step only reads, says what it must show, and has the manifest of a missing class', async () => {
-  const required = [buildOnePodPerNodeTerm({ app: 'vcluster', release: 'dev' })]
+  const required = [buildOnePodPerNodeTerm({ matchLabels: { app: 'vcluster', release: 'dev' } })]
   const statefulSet = {
     highAvailability: { replicas: 3 },
     persistence: { volumeClaim: { storageClass: 'gp3' } },
