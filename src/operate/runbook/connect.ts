@@ -24,7 +24,7 @@ import {
 } from './runbook-context.ts'
 import { kubectl, type RunbookBlock, type RunbookSection, runbookBlock } from './write.ts'
 import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
-import { buildConnectCommand, describeConnect } from '../../core/cluster/topology/network/connect.ts'
+import { buildConnectCommand, describeConnect } from '../../core/exchange/installers/shared/connect.ts'
 
 // The runbook's sections on reaching the API server of a virtual cluster: its DNS record, connecting to it,
 // and joining private nodes.

@@ -7,7 +7,7 @@ import type { RunbookContext } from './runbook-context.ts'
 import { kubectl, type RunbookSection, runbookBlock } from './write.ts'
 import { findMirroredBusybox } from '../../core/cluster/topology/images/images.ts'
 import { hasPrivateNodes } from '../../core/cluster/topology/paths.ts'
-import { buildConnectCommand } from '../../core/cluster/topology/network/connect.ts'
+import { buildConnectCommand } from '../../core/exchange/installers/shared/connect.ts'
 
 // Two sections of the runbook: running a first pod, and upgrading the virtual cluster.
 

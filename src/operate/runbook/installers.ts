@@ -16,7 +16,7 @@ import {
   convertInstallerStepsToBlocks,
   runbookBlock,
 } from './write.ts'
-import { buildConnectCommand } from '../../core/cluster/topology/network/connect.ts'
+import { buildConnectCommand } from '../../core/exchange/installers/shared/connect.ts'
 
 // Builds the instructions that apply a change to a running virtual cluster with its installer (Helm, Flux,
 // Argo CD, …), and verify the result. Runbooks and upgrade plans share them.

@@ -27,7 +27,7 @@ import {
 } from './effect-step-blocks.ts'
 import { hostPathColumns } from '../../../core/cluster/changes/index.ts'
 import { listLogOptions } from '../../../core/text/shell/log-options.ts'
-import { buildConnectCommand } from '../../../core/cluster/topology/network/connect.ts'
+import { buildConnectCommand } from '../../../core/exchange/installers/shared/connect.ts'
 
 // Some effects of an upgrade need manual work. For example, a larger disk requires that the volume claims are
 // expanded first. Each effect names the steps that it needs, and this file has the title and the commands of

@@ -32,7 +32,7 @@ import { buildRunBackupJobBlock, findBackupCronJob } from '../stores/backup-job.
 import { hasPrivateNodes } from '../../../core/cluster/topology/paths.ts'
 import { describeFileToRestore } from './local-copies.ts'
 import { buildProgramsBlock } from './programs.ts'
-import { buildConnectCommand } from '../../../core/cluster/topology/network/connect.ts'
+import { buildConnectCommand } from '../../../core/exchange/installers/shared/connect.ts'
 
 // The runbook's section "The namespace is gone": one sequence that needs no other section. What returns and
 // what is lost was measured with vCluster 0.37.0-rc.1.

@@ -1,32 +1,22 @@
-import { t } from '../../../../i18n/index.ts'
-import type { Config } from '../../../config.ts'
 import { extractUncheckedHost } from '../../../text/formats/host-name.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import {
-  buildShellCommand,
   type CommandPart,
-  commandAfterDoubleDash,
-  formatInlineCommand,
   isInnerCommand,
-  type PrintedCommand,
   type ShellOption,
   type ShellWord,
 } from '../../../text/shell/command.ts'
 import { read, splitDottedPath } from '../../../text/values/tree.ts'
-import { installerTraitsById } from '../../../tool-names.ts'
-import { resolveInstaller } from '../../assumptions/assume.ts'
 import { readRouteHost } from './api-name.ts'
 
-// Builds `vcluster connect` for a virtual cluster on a host cluster.
+// Chooses the arguments of `vcluster connect` for a virtual cluster on a host cluster.
 //
 // Without `--server`, the CLI forwards to the pod, and takes the port from `exportKubeConfig.server`. That
 // fails unless it is 8443, on which the pod listens. With `--server`, the CLI uses that address, and forwards
 // a port to 8443 only if it runs a command.
 // Source: loft-sh/vcluster pkg/cli/connect_helm.go@v0.20.0,v0.36.1,v0.38.0, and docs/accuracy.md.
 
-type ConnectConfig = Pick<Config, 'cluster' | 'release' | 'overrides'>
-
-interface ConnectTarget {
+export interface ConnectTarget {
   readonly name: ShellWord
   readonly namespace: ShellWord
   readonly values: JsonObject
@@ -37,17 +27,8 @@ interface ConnectTarget {
 /** The CLI's own choice is random, but `--server` must name the port. */
 const forwardedPort = '18443'
 
-const readExportedServer = (values: JsonObject): string => read.string(values, ['exportKubeConfig', 'server'])
-
-/** Builds the command that points kubectl to a release's virtual cluster, or runs another command in it. */
-export function buildConnectCommand(config: ConnectConfig, ...parts: readonly CommandPart[]): PrintedCommand {
-  return buildShellCommand('vcluster connect', ...listConnectArguments(toTarget(config), ...parts))
-}
-
-function toTarget(config: ConnectConfig): ConnectTarget {
-  const driver = installerTraitsById[resolveInstaller(config).tool].cliDriver ?? 'helm'
-  return { ...config.release, values: config.overrides, driver }
-}
+export const readExportedServer = (values: JsonObject): string =>
+  read.string(values, ['exportKubeConfig', 'server'])
 
 export function listConnectArguments(
   target: ConnectTarget,
@@ -92,17 +73,4 @@ function isExposed(server: string, { name, namespace, values }: ConnectTarget): 
     ['LoadBalancer', 'NodePort'].includes(serviceType) ||
     read.list(values, splitDottedPath('controlPlane.proxy.extraSANs')).includes(host)
   )
-}
-
-/** Says what to expect of the command that `buildConnectCommand` builds without further parts. */
-export function describeConnect(config: ConnectConfig): string {
-  const target = toTarget(config)
-  const server = readExportedServer(target.values)
-  if (listServerOptions(target, { runsCommand: false }).length > 0)
-    return t`${server} must already lead to the control plane. Otherwise, the command waits for 3 minutes, and fails.`
-  const note = t`If the command keeps running, it is forwarding a port: leave it open, and continue in a second terminal.`
-  if (listServerOptions(target, { runsCommand: true }).length === 0) return note
-  const example = commandAfterDoubleDash('kubectl', 'get', 'namespaces')
-  const command = formatInlineCommand('vcluster connect', ...listConnectArguments(target, example))
-  return t`${note} Without Docker, it may fail because of exportKubeConfig.server. Then run each command like this: ${command}`
 }

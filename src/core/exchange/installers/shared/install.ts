@@ -22,7 +22,7 @@ import { buildHostlessInstallSteps } from './hostless-install.ts'
 import type { DownloadFormat } from './target.ts'
 import { formatEnsureNamespaceCommand } from '../../../text/shell/ensure-namespace.ts'
 import { hasPrivateNodes } from '../../../cluster/topology/paths.ts'
-import { buildConnectCommand, describeConnect } from '../../../cluster/topology/network/connect.ts'
+import { buildConnectCommand, describeConnect } from './connect.ts'
 
 // Puts together the instructions for installing a virtual cluster from one download format, such as the files
 // for Helm or Flux, or plain manifests. The instructions are a list of steps, each with a title and commands.
