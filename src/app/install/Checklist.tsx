@@ -115,6 +115,8 @@ function describeFoldedRows(rows: readonly ChecklistRow[], openIds: readonly str
 function isOnlyUnchecked(row: ChecklistRow, state: WizardState): boolean {
   // Without this check, the installation could overwrite another one.
   if (row.id === 'free-name') return false
+  // The user did not ask for these sysctls, and no pasted output shows that they are allowed.
+  if (row.id === 'software/keepalive-sysctls') return false
   // A new cluster on EKS has neither, and its volumes would stay Pending.
   const check = state.view.hostCheckResults.find(({ id }) => id === row.id)
   if (check && (offersClassManifest(check) || check.ruleId === ebsDriverRuleId)) return false

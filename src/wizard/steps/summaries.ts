@@ -13,6 +13,7 @@ import { podsAndImageStep } from './pods/step.ts'
 import { summariseWorkloads } from './workloads/step.ts'
 import { describeBackingStore } from './backing-store/choice.ts'
 import { formatQuantityWithSpace } from '../form/format-values.ts'
+import { withoutDeadMemberValues } from './high-availability/dead-member-values.ts'
 import { describeReplicas } from './high-availability/node-failures-question.ts'
 import { summarisePodPlacement } from './placement-summary.ts'
 import { describeAccess } from './access/access-question.ts'
@@ -74,7 +75,9 @@ function summariseDataVolumes(view: DescribedView, config: Config): string {
 
 /** Says how many settings on the step "Pods and images" differ from the chart defaults. */
 function summarisePodSettings({ minimalOverrides }: DescribedView): string {
-  const changedPaths = podStepPaths.filter((path) => getDottedValue(minimalOverrides, path) !== undefined)
+  // The sysctls of that switch are an answer in High availability.
+  const values = withoutDeadMemberValues(minimalOverrides)
+  const changedPaths = podStepPaths.filter((path) => getDottedValue(values, path) !== undefined)
   if (changedPaths.length === 0) return t`Defaults`
   return changedPaths.length === 1 ? t`1 setting` : t`${changedPaths.length} settings`
 }

@@ -6,6 +6,7 @@ import { buildAddHostFactsPatch } from '../../actions/host-facts-patches.ts'
 import { learn } from '../../actions/hosts.fixture.ts'
 import { buildEditorChangePatch, isPresetEdited } from '../../actions/perform.ts'
 import { acted, clicked, environment, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
+import { summariseStep } from '../summaries.ts'
 
 const membersPath = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'
 const argsPath = 'controlPlane.distro.k8s.controllerManager.extraArgs'
@@ -91,6 +92,10 @@ test('forgetting an old host changes no value, and the next host counts', () => 
   expect(forgotten.cluster.kubeVersion).toBeNull()
   expect([pasted, forgotten, perform(forgotten, 'rename')].map(countValues)).toEqual([0, 0, 0])
   expect(countValues(perform(forgotten, 'host: 1.30'))).toBe(5)
+})
+
+test('the step list does not count the sysctls under Pods and images', () => {
+  expect(summariseStep('pods-and-image', viewOf(firstVisit()), firstVisit())).toBe('Defaults')
 })
 
 test('neither the values of the switch nor their absence are an edit', () => {
