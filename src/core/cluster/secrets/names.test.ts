@@ -53,7 +53,12 @@ test.each<[string, (word: string) => boolean, string, string]>([
     'abcde1 abc!de abCDef',
     'abcd1 123456 abcdef abcde! abc␣123 abcDef ABCDef abcdEF',
   ],
-  ['a licence', under('LICENSE'), 'abc new-w0rd ABCD-1234', 'accept Y MIT Apache-2.0 /etc/licence $LICENSE'],
+  [
+    'a licence',
+    under('LICENSE'),
+    'xKqPzLmW abcdefghijklm new-w0rd ABCD-1234',
+    'platinum accept Y MIT Apache-2.0 /etc/licence $LICENSE',
+  ],
   [
     'a licence that is no key',
     under('APP_LICENSE'),

@@ -136,6 +136,8 @@ const referenceNamePatterns = [
   /(?:password|token)key$/i,
   // An annotation for the Vault agent, whose value is a path in Vault: `agent-inject-secret-db`.
   /^agent-inject-/i,
+  // The name of an etcd cluster, which all its members share.
+  /initial[-_]cluster[-_]token$/i,
   // A hash: `checksumToken`.
   /^checksum/i,
   // The name of a data file or source file: `secret.yaml`, `token.go`.
@@ -267,13 +269,16 @@ const lowerCaseNamePattern = /^[a-z._-]+$/
 
 const publicLicencePatterns = [
   // Consent or an edition.
-  /^(?:[01yn]|agreed?|accept(?:ed|(?:-[a-z]+)*)|view|none)$/i,
-  /^(?:trial|eval(?:uation)?|develop(?:er|ment)|basic|standard|express|pro|premium|community|enterprise|free|oss)$/i,
+  /^(?:[01]|accept(?:-[a-z]+)+)$/i,
+  /^(?:[A-Z]?[a-z]{1,11}|[A-Z]{1,12})$/,
   // The name or the text of an open licence.
-  /^(?:mit|isc|proprietary|cc-by\S*|(?:apache|bsd|busl|sspl|[al]?gpl|mpl)[- ]?v?\d\S*)$|\bCopyright\s/i,
+  /^(?:cc-by\S*|(?:apache|bsd|busl|sspl|[al]?gpl|mpl)[- ]?v?\d\S*)$|\bCopyright\s/i,
   // Where the licence is: `license.txt`, or a URL without a login or a query.
   /^[\w-]+\.(?:txt|md|json|key|\w*lic)$|^(?:https?|file):\/\/[\w./-]+$/,
 ]
+
+const etcdTokenKindPattern =
+  /^(?:simple|jwt(?:,(?:(?:pub|priv)-key=\/[\w./-]+|(?:sign-method|ttl)=\w{1,8}))*)$/
 
 /** Whether a value is harmless, although its name alone suggests a secret. */
 function doesValueDisproveName(name: string, value: string): boolean {
@@ -282,6 +287,8 @@ function doesValueDisproveName(name: string, value: string): boolean {
   if (keyFileNamePattern.test(name)) return isFilePath(value) || lowerCaseNamePattern.test(value)
   if (licenceVariablePattern.test(name))
     return publicLicencePatterns.some((pattern) => pattern.test(value)) || isFilePath(value)
+  // The flag `--auth-token` of etcd chooses a kind of token. The options of `jwt` name files.
+  if (/^(?:etcd_)?auth[-_]token$/i.test(name) && etcdTokenKindPattern.test(value)) return true
   // `PWD` is also the working directory.
   if (name === 'PWD') return isFilePath(value)
   // The `proxy_pass` of nginx has a URL, and not a password.

@@ -14,8 +14,8 @@ export const connectionParameterNames = splitOnWhitespace(`
   user username userid uid accountname`)
 
 /**
- * These parameters of libpq, Go's MySQL driver, JDBC, ODBC, kine, object stores, Git and the Kubernetes API
- * never hold a secret.
+ * These parameters of libpq, Go's MySQL driver, JDBC, ODBC, kine, SQLite, object stores, Git and the
+ * Kubernetes API never hold a secret.
  */
 const harmlessParameterNames = new Set([
   ...connectionParameterNames,
@@ -23,6 +23,7 @@ const harmlessParameterNames = new Set([
     sslmode sslcert sslkey sslrootcert sslcrl sslnegotiation gssencmode channelbinding targetsessionattrs applicationname clientencoding
     searchpath schema currentschema service passfile connecttimeout tls charset collation loc parsetime timeout servertimezone encrypt
     cache mode journal txlock replicaset authsource bucket region profile defaultendpointsprotocol endpointsuffix
+    synchronous sync journalmode lockingmode locking autovacuum vacuum securedelete cachesize mutex vfs
     ref version branch tag tab scope apiversion watch limit resourceversion labelselector fieldselector fieldmanager container`),
 ])
 
