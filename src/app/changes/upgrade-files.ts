@@ -6,6 +6,8 @@ import { emptyInstallerReport } from '../../repositories/fields/installer-report
 import { downloadFile } from '../../ui/ExportButtons.tsx'
 import { getWizardState, waitUntilReady } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
+import { getGeneratedFiles } from '../export/generated-files.ts'
+import { redactConfig } from '../../core/exchange/share/index.ts'
 import { warnIfExportOmitsInputs } from '../export/warn-after-export.ts'
 import { downloadZip } from '../export/download-zip.ts'
 import { getUserFileChangePlan } from './use-file-change.ts'
@@ -25,7 +27,10 @@ interface TextFile {
 /** Downloads a ZIP archive with a values file for each version whose values change. */
 export async function downloadUpgradeValues(upgradePlan: Plan): Promise<void> {
   const files = await Promise.all(
-    upgradePlan.files.map(async (file) => ({ name: file.name, text: await buildValuesFile(file.state) })),
+    upgradePlan.files.map(async (file) => ({
+      name: file.name,
+      text: await buildDownloadedValues(file.state),
+    })),
   )
   await downloadZip(`${buildDownloadBaseName()}-upgrade.zip`, files)
   // Invalid text in a form field is missing from the download, so the user is warned.
@@ -33,7 +38,7 @@ export async function downloadUpgradeValues(upgradePlan: Plan): Promise<void> {
 }
 
 export async function downloadRebuildValues(fileName: string, release: RenderedRelease): Promise<void> {
-  downloadFile(fileName, await buildValuesFile(release), 'application/octet-stream')
+  downloadFile(fileName, await buildDownloadedValues(release), 'application/octet-stream')
   warnIfExportOmitsInputs()
 }
 
@@ -134,9 +139,19 @@ async function describeGeneratedFile({
   }
 }
 
-/** Returns the text of the values file for one version of the release. */
-async function buildValuesFile({ catalog, overrides }: RenderedRelease): Promise<string> {
+/** Returns the values file for one version, with placeholders if the user has chosen them for downloads. */
+function buildDownloadedValues(release: RenderedRelease): Promise<string> {
+  if (getGeneratedFiles('installer-files').secretHandling !== 'placeholders') return buildValuesFile(release)
   const { config } = getWizardState()
+  const { overrides } = redactConfig({ ...config, overrides: release.overrides }).config
+  return buildValuesFile({ ...release, overrides }, redactConfig(config).config)
+}
+
+/** Returns the text of the values file for one version of the release. */
+async function buildValuesFile(
+  { catalog, overrides }: RenderedRelease,
+  config = getWizardState().config,
+): Promise<string> {
   const { createUpgradedFile } = await import('../../repositories/edit/step-file.ts')
   // If vCluster is a subchart of a wrapper chart, this is the key below which its values go, such as
   // `vcluster`.

@@ -138,3 +138,38 @@ test('a delivery that is known does not read the values again, not even for its 
   expect(getGeneratedFiles('installer-files')).toBe(first)
   expect(ownKeys).not.toHaveBeenCalled()
 })
+
+test('"Use placeholders" also covers the values of each upgrade', async () => {
+  const values = {
+    controlPlane: {
+      statefulSet: {
+        env: [
+          { name: 'API_TOKEN', value: password },
+          { name: 'ID', value: 'Zk3vQ9xT' },
+        ],
+      },
+    },
+  }
+  const cluster = { ...defaultConfig.cluster, previous: { chart: '0.28', values } }
+  const text = `# The token is ${password}\n`
+  const { user, step } = await openPage({
+    config: {
+      ...defaultConfig,
+      chart: '0.28',
+      cluster,
+      overrides: { ...values, telemetry: { enabled: false } },
+      text,
+    },
+  })
+  await user.selectOptions(await screen.findByRole('combobox', { name: 'Target version' }), '0.31')
+  await step(/^Apply/)
+  const saveZip = async (): Promise<string> => {
+    const button = await screen.findByRole('button', { name: 'Changed values (zip)' })
+    return JSON.stringify(await unzipped(await savedBy(() => user.click(button))))
+  }
+  expect(await saveZip()).toContain(password)
+  await user.click(screen.getByRole('radio', { name: 'Use placeholders' }))
+  const files = await saveZip()
+  expect(files).not.toContain(password)
+  expect(files).toMatch(/REPLACE-ME.*Zk3vQ9xT/)
+})
