@@ -93,8 +93,8 @@ test('Share leaves the clipboard alone until free text is confirmed by keyboard'
   await wizard.share()
   await expect(page.getByRole('dialog', { name: 'Check before you copy' })).toBeFocused()
   expect(await clipboard()).toBe('before')
-  // Close, the text, the note, Copy link.
-  for (const key of ['Tab', 'Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
+  // Close, the text, its tick, the note, the link.
+  for (const key of ['Tab', 'Tab', 'Tab', 'Space', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
   await expect(note(page)).toBeVisible()
   expect(await clipboard()).toMatch(/#5\./)
   await page.keyboard.press('Escape')
@@ -133,7 +133,9 @@ for (const [scheme, width] of looks)
     await expectFit(page)
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await wizard.share()
-    await expect(page.getByRole('region', { name: 'Text in the link' })).toContainText('A fifth member')
+    await expect(page.getByRole('region', { name: 'Text that could be secret' })).toContainText(
+      'A fifth member',
+    )
     await expectNoViolations(page)
     await expectFit(page)
     await page.getByRole('button', { name: 'Copy link' }).click()

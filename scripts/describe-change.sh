@@ -48,6 +48,25 @@ whole_files() {
         process.stdout.write(`${file.replace(/^after./, "")}\0`)'
 }
 
+# Prints the differences between the manifests of two files. They are compared with their unknown text, so that a
+# line is still shown if only that changes, and are printed without it.
+diff_manifests() {
+  local side
+  for side in "old:$1" "new:$2"; do
+    wizard render --hide-secrets -f "${side#*:}" > "$scratch/${side%%:*}" || [ "${side%%:*}" = old ] || return 0
+    wizard render --hide-secrets --include-text -f "${side#*:}" > "$scratch/${side%%:*}-text" || true
+    # Lines can be matched only by their numbers.
+    [ "$(wc -l < "$scratch/${side%%:*}")" = "$(wc -l < "$scratch/${side%%:*}-text")" ] ||
+      cp "$scratch/${side%%:*}" "$scratch/${side%%:*}-text"
+  done
+  (cd "$scratch" && { diff -U 2 --label before --label after old-text new-text || true; } | awk '
+    BEGIN { while ((getline line < "old") > 0) old[++o] = line; while ((getline line < "new") > 0) new[++n] = line }
+    NR <= 2 || /^\\/ { print; next }
+    /^@@/ { o = int(substr($2, 2)); n = int(substr($3, 2)); print; next }
+    /^-/ { print "-" old[o++]; next }
+    { if (/^ /) o++; print substr($0, 1, 1) new[n++] }')
+}
+
 while IFS= read -r -d '' file; do
   before=$scratch/before/$file
   [ -f "$before" ] || continue
@@ -57,9 +76,8 @@ while IFS= read -r -d '' file; do
     code=$(($? > 1 || code > 1 ? 2 : 1))
     sed 's/^/    /' "$scratch/errors"
   }
-  wizard render --hide-secrets -f "$before" > "$scratch/old" || true
-  wizard render --hide-secrets -f "$file" > "$scratch/new" || continue
-  if ! diff -U 2 --label before --label after "$scratch/old" "$scratch/new" > "$scratch/diff"; then
+  diff_manifests "$before" "$file" > "$scratch/diff"
+  if [ -s "$scratch/diff" ]; then
     # GitHub accepts 65,536 characters.
     printf '\n<details><summary>Changes to the manifests</summary>\n\n~~~~diff\n%s\n~~~~\n\n</details>\n\n' \
       "$(cut -c -160 "$scratch/diff" | head -c 20000 | sed 's/~~~~/~~ ~~/g')"

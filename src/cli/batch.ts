@@ -11,6 +11,7 @@ import { getChartsFolder } from './options/charts-scope.ts'
 const lineHandlerLoaders = {
   render: async () => (await import('./render-batch.ts')).renderLines,
   lint: async () => (await import('./lint/batch.ts')).lintLines,
+  'lint-with-text': async () => (await import('./lint/batch.ts')).lintLinesWithText,
   plan: async () => (await import('./plan/batch.ts')).answerPlanBatch,
   whatif: async () => (await import('./whatif/batch.ts')).answerWhatifBatch,
 } as const

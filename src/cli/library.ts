@@ -50,7 +50,7 @@ export const plan: typeof Api.plan = (from, to, options) =>
     // The command `plan` also takes the path of a chart, but the library takes only a version.
     assertNotChartPath(options?.chart)
     const valuesFiles = { from: [toMemoryFile('from', from)], to: [toMemoryFile('to', to)] }
-    const input = { ...toOptionsWithTeamFile(planOptions, options), ...valuesFiles }
+    const input = { ...toOptionsWithTeamFile(planOptions, options), ...valuesFiles, includeText: true }
     const result = await planChange(input, { secrets })
     return result.ok
       ? { ok: true, ...copyWithoutSecrets(result.report, secrets) }

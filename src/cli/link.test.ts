@@ -69,10 +69,7 @@ describe('link', () => {
     )
     expect(made).toMatchObject({
       code: 0,
-      err:
-        'left out: experimental.deploy.vcluster.manifests (name says secret)\n' +
-        'free text: experimental.deploy.vcluster.manifests\n' +
-        'Anyone with the link can read this text. Check it with link --decode.\n',
+      err: 'left out: experimental.deploy.vcluster.manifests (name says secret)\n',
     })
     expect(made.out).toMatch(/^2\.[\w-]+\n$/)
     const opened = await link(['--decode', made.out.trim()])
@@ -102,10 +99,20 @@ describe('link', () => {
     expect(JSON.parse(opened.out)).toMatchObject({ release: { isUpgrade } })
   })
 
-  it('names places with free text without repeating it, and is silent about switches', async () => {
-    const { err } = await link(['-f', '-'], 'controlPlane: {service: {annotations: {door: Open Sesame}}}\n')
-    expect(err).toMatch(/^free text: controlPlane\.service\.annotations/)
-    expect(err).not.toContain('Sesame')
+  it('leaves out unknown text unless asked, names it without repeating it, and is silent about switches', async () => {
+    const values = 'controlPlane: {service: {annotations: {door: Open Sesame now}}}\n'
+    const [hidden, included] = [
+      await link(['-f', '-'], values),
+      await link(['-f', '-', '--include-text'], values),
+    ]
+    expect(hidden.err).toMatch(/^left out: controlPlane\.service\.annotations.*\n.*--include-text/)
+    expect(included.err).toMatch(/^free text: controlPlane\.service\.annotations/)
+    expect(hidden.err + included.err).not.toContain('Sesame')
+    expect((await link(['--decode', hidden.out])).out).toContain('"door": "REPLACE-ME"')
+    expect((await link(['--decode', included.out])).out).toContain('Sesame')
+    const request = JSON.stringify({ chart: '0.36', values })
+    expect((await link(['--batch'], request)).out).toMatch(/REPLACE-ME.*"reason":"unknown text"/)
+    expect((await link(['--batch', '--include-text'], request)).out).toMatch(/Sesame.*"omitted":\[\]/)
     expect(await link(['-f', '-'], 'telemetry: {enabled: false}\n')).toMatchObject({ code: 0, err: '' })
   })
 
@@ -125,7 +132,7 @@ describe('link', () => {
 
   test.each<[string, readonly string[], string, number, RegExp]>([
     ['values that cannot be read', ['-f', '-'], 'a: [', 1, /^stdin:\d+:\d+: /],
-    ['values that are too large for a link', ['-f', '-'], `a: ${'x'.repeat(200_000)}`, 1, /too large/],
+    ['values that are too large for a link', ['-f', '-'], `a: ${'x'.repeat(200_000)}`, 1, /limit is 100000/],
     ['a damaged fragment', ['--decode', '2.AAAAAAAA'], '', 1, /damaged/],
     ['an unknown chart', ['--chart', '9.9'], '', 2, /"9\.9"/],
     ['an unknown platform', ['--platform', 'mars'], '', 2, /--platform/],

@@ -8,7 +8,7 @@ const linkTo = (config: Config) => previewLink({ config, view: viewOf(config) })
 test.each(['kind', 'eks', 'openshift'])('every starting point on %s is shared with one click', (platform) => {
   const config = clicked(firstVisit(), `platform: ${platform}`)
   const presets = controlsOf(config).find(({ name }) => name === 'preset')?.answers
-  expect(presets?.flatMap((id) => linkTo(clicked(config, `preset: ${id}`)).freeText)).toEqual([])
+  expect(presets?.flatMap((id) => linkTo(clicked(config, `preset: ${id}`)).optionalTexts)).toEqual([])
 })
 
 test.each([
@@ -20,8 +20,8 @@ test.each([
     const fleet = { kind: 'several', names: ['payments', 'search', 'mobile'], repository: '' } as const
     const form = acted(clicked(firstVisit(), ...answers, 'alerts: on'), { type: 'name', name: 'shop' })
     const config = applyPatch(form, { cluster: { fleet, tool: 'flux' } })
-    const { fragment, freeText } = linkTo(config)
-    expect(freeText).toEqual([])
+    const { fragment, optionalTexts } = linkTo(config)
+    expect(optionalTexts).toEqual([])
     expect(`https://example.github.io/vcluster-wizard/#${fragment}`.length).toBeLessThanOrEqual(600)
     expect(decodeLink(fragment, defaultConfig)).toMatchObject({
       config: { text: viewOf(config).valuesYaml, cluster: { fleet } },

@@ -27,7 +27,8 @@ const shop = applyPatch(defaultConfig, {
     set('telemetry.enabled', false),
   ],
 })
-const linkOf = (config: Config): string => encodeLink(config, defaultConfig).fragment
+const linkOf = (config: Config): string =>
+  encodeLink(config, defaultConfig, {}, { withUnknownText: true }).fragment
 const heading = (): string | null => screen.getByRole('heading', { level: 1 }).textContent
 
 /** Clicks "Share" and returns the dialog that opens. */
@@ -44,7 +45,7 @@ async function copied(): Promise<string> {
 const open = (fragment: string): DecodedLink => decodeLink(fragment, defaultConfig)
 
 const plain: Config = { ...shop, mutes: {} }
-const shownText = (): string => screen.getByRole('region', { name: 'Text in the link' }).textContent
+const shownText = (): string => screen.getByRole('region', { name: 'Text that could be secret' }).textContent
 
 test('one click copies a link without free text, and Escape closes the note', async () => {
   const page = await openPage({ at: 'high-availability', config: plain })
@@ -74,13 +75,17 @@ test.each<[string, Config]>([
       cluster: { ...plain.cluster, previous: { chart: plain.chart, values: annotated.overrides } },
     },
   ],
-])('shows %s before anything is copied', async (_, config) => {
+])('shows %s before anything is copied, and includes it only with the tick', async (_, config) => {
   const page = await openPage({ at: 'access', config })
   const note = await share(page)
   expect(shownText()).toContain(words)
-  expect(note.textContent).toMatch(/not the address bar, which leaves out: \w/)
-  await expect(navigator.clipboard.readText()).rejects.toThrow('free text')
+  await expect(navigator.clipboard.readText()).rejects.toThrow('leaves out text')
   expect(document.activeElement).toBe(note)
+  await page.user.click(within(note).getByRole('button', { name: 'Copy link' }))
+  await screen.findByRole('dialog', { name: /^Link copied/ })
+  expect(JSON.stringify(open(await copied()))).not.toContain(words)
+  await page.user.click(within(note).getByRole('checkbox', { name: 'Include this text' }))
+  expect(note.textContent).toMatch(/not the address bar, which leaves out: \w/)
   await page.user.click(within(note).getByRole('button', { name: 'Copy link' }))
   await screen.findByRole('dialog', { name: /^Link copied/ })
   expect(JSON.stringify(open(await copied()))).toContain(words)
@@ -88,11 +93,9 @@ test.each<[string, Config]>([
   expect(document.activeElement?.textContent).toBe('Share')
 })
 
-test('leaves comments out if the sender wants it, and shows what is replaced in a note', async () => {
+test('leaves comments out, and shows what is replaced in a note', async () => {
   const page = await openPage({ at: 'access', config: { ...plain, text: '# Ask Ana first\n' } })
   const note = within(await share(page))
-  await page.user.click(note.getByRole('checkbox', { name: 'Include 1 comment from the values file' }))
-  expect(note.queryByText(/Ask Ana/)).toBeNull()
   await page.user.click(note.getByRole('textbox', { name: 'Add a note' }))
   await page.user.paste('Try mysql://u:hunter2@h/d')
   expect(note.getByText('In the link:').parentElement?.textContent).toContain('Try mysql://u:REPLACE-ME@h/d')
@@ -136,12 +139,22 @@ function noise(length: number): string {
 }
 
 test('copies nothing if the link could not be opened, and says why', async () => {
-  const edits = [set(tolerations, [{ key: noise(100_000) }])]
+  const edits = [set(tolerations, [{ key: noise(100_001) }])]
   const note = await share(await openPage({ at: 'access', config: applyPatch(defaultConfig, { edits }) }))
   expect(note.textContent).toMatch(/characters.*Download the values file/)
   // The link is copied as a promise. If that rejects, a browser leaves the clipboard unchanged, but the
   // test's clipboard stub rejects on the next read.
-  await expect(navigator.clipboard.readText()).rejects.toThrow('the limit is 65536')
+  await expect(navigator.clipboard.readText()).rejects.toThrow('the limit is 100000')
+})
+
+test('the tick can be taken back if its text makes the link too long', async () => {
+  const edits = [set(tolerations, [{ key: noise(100_000) }])]
+  const page = await openPage({ at: 'access', config: applyPatch(defaultConfig, { edits }) })
+  const note = within(await share(page))
+  await page.user.click(note.getByRole('checkbox'))
+  expect(note.getByText(/Download the values file/).textContent).toContain('the limit is 65536')
+  await page.user.click(note.getByRole('checkbox'))
+  note.getByRole('button', { name: 'Copy link' })
 })
 
 test('an address of the former read-only view opens the summary, with the accepted findings', async () => {

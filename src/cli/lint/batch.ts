@@ -31,6 +31,7 @@ import { dropMissingChartVersion } from '../input/import-values.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { checkValues } from './check-values.ts'
 import { toFindingsJson } from './findings-json.ts'
+import { hideQuotesInFindings } from './hide-quotes.ts'
 import { toStoredPurpose } from './config-without-values.ts'
 import { allowedChoices } from '../options/common.ts'
 import { describeUnknownChart, stripVersionPrefix, loadChartVersion } from '../input/built-in-charts.ts'
@@ -97,12 +98,15 @@ type RunningReleaseResult =
   | { readonly ok: false; readonly error: RequestError }
 
 /** Checks each line of a batch, and returns one line of JSON for each. */
-export function lintLines(lines: readonly string[]): Promise<string> {
-  return answerJsonLines(lines, { requestSchema: lintRequestSchema, answerRequest: answerLintRequest })
+export function lintLines(lines: readonly string[], includeText = false): Promise<string> {
+  const answerRequest = (request: Request) => answerLintRequest(request, includeText)
+  return answerJsonLines(lines, { requestSchema: lintRequestSchema, answerRequest })
 }
 
+export const lintLinesWithText = (lines: readonly string[]): Promise<string> => lintLines(lines, true)
+
 /** This does not use `runLint`, because a batch has no folders, no output of kubectl and no team's file. */
-async function answerLintRequest(request: Request): Promise<LintAnswer> {
+async function answerLintRequest(request: Request, includeText: boolean): Promise<LintAnswer> {
   const parseResult = parseRunningRelease(request.cluster.previous)
   if (!parseResult.ok) return { error: parseResult.error }
   const { runningRelease } = parseResult
@@ -115,13 +119,14 @@ async function answerLintRequest(request: Request): Promise<LintAnswer> {
         runningChart: await loadChartVersion(runningRelease.version ?? runningRelease.chart),
       }
     : requestedChart
-  return { findings: await listRedactedFindings(request, chart, runningRelease) }
+  return { findings: await listRedactedFindings(request, chart, runningRelease, includeText) }
 }
 
 async function listRedactedFindings(
   request: Request,
   chart: LoadedChart,
   runningRelease: RunningReleaseState | null,
+  includeText: boolean,
 ): Promise<Json> {
   const unnamedFile = { name: '', ...repairLineEnds(request.values) }
   const valuesText = unnamedFile.text
@@ -138,17 +143,15 @@ async function listRedactedFindings(
     previous: runningRelease,
   }
   const configFields = { chart: chart.catalog.minor, release, cluster }
-  const { config, findings } = checkValues(importResult, configFields, chart, {
-    files: [unnamedFile],
-    team: null,
-  })
+  const verdict = checkValues(importResult, configFields, chart, { files: [unnamedFile], team: null })
+  const { config, findings } = includeText ? verdict : hideQuotesInFindings(verdict)
 
   const secrets = new KnownSecrets()
     .addInput(valuesText)
     .addInput(importResult.ok ? importResult.values : {})
     .addInput(runningRelease?.values ?? {})
   // The cast is needed because TypeScript does not accept an interface as `Json`.
-  const findingsJson = toFindingsJson(findings, { config, chart, secrets }) as unknown as Json
+  const findingsJson = toFindingsJson(findings, { config, chart, secrets, includeText }) as unknown as Json
   const hasNothingToHide = findings.length === 0 || secrets.hasNoSecrets()
   return hasNothingToHide ? findingsJson : secrets.redactJson(findingsJson)
 }

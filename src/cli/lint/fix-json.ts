@@ -11,11 +11,11 @@ import {
   type Release,
   type Config,
 } from '../../core/index.ts'
-import { redact } from '../../core/cluster/secrets/index.ts'
+import { hideUnknownText, redact } from '../../core/cluster/secrets/index.ts'
 import type { KnownSecrets } from '../secrets/known-secrets.ts'
 
-// The `fix` of a finding in the JSON output. It contains the whole fixed values file, unless that would
-// reveal a secret.
+// The `fix` of a finding in the JSON output. It contains the whole fixed values file, with placeholders
+// for secrets. A file with unknown text is left out.
 
 /** Sets the value at a path. Without `value`, it removes the key. */
 interface ValueEdit {
@@ -26,11 +26,11 @@ interface ValueEdit {
 export interface FixJson {
   readonly kind: Fix['kind']
   readonly title: string
-  /** The text of the values file after the fix. It is missing if the output would become too long. */
+  /** The text of the values file after the fix. It is missing if it has unknown text or is too long. */
   readonly values?: string
   /** `values` has placeholders for secrets, so saving it would lose them. */
   readonly redacted?: true
-  /** With `redacted`: the changes alone, unless they contain a secret. */
+  /** With `redacted`, or for a file with unknown text: the changes alone, unless they contain either. */
   readonly edits?: readonly ValueEdit[]
   /** The new name or namespace of the release, if the fix changes them. */
   readonly release?: Partial<Release>
@@ -43,6 +43,7 @@ export interface FixContext {
   readonly config: Config | null
   readonly chart: LoadedChart
   readonly secrets: KnownSecrets | undefined
+  readonly includeText: boolean
 }
 
 /** One place in the values, in three states. A state is undefined if it does not have the key. */
@@ -73,6 +74,14 @@ export function toFixJson(
   // Merging repeated keys brings back ignored values, whose secrets are not among the known ones.
   const printableValues = fix.patch.text === undefined ? fixedValues : redact(fixedValues).values
   const redactedValues = redactValues(printableValues, secrets)
+  const buildEdits = (afterWithoutSecrets: JsonObject): Pick<FixJson, 'edits'> => {
+    const rootStates = { before: config.overrides, after: fixedValues, afterWithoutSecrets }
+    const edits = listEdits(rootStates, [])
+    return edits.every((edit) => edit !== null) ? { edits } : {}
+  }
+  const hidden = context.includeText ? null : hideUnknownText(redactedValues)
+  if (hidden?.unknownTexts.length) return { ...summary, ...buildEdits(hidden.values) }
+
   const valuesYaml = dumpValuesYaml(context.chart.catalog, redactedValues)
   // A secret may also be a number, or a key that has only letters. `redactValues` skips those, so we search
   // the text too.
@@ -80,16 +89,13 @@ export function toFixJson(
   const hasNoSecrets = redactedYaml === valuesYaml && isSameJson(redactedValues, fixedValues)
   if (hasNoSecrets) return { ...summary, values: redactedYaml }
 
-  const redactedFix: FixJson = {
+  return {
     ...summary,
     kind: 'confirm',
     values: redactionWarning + redactedYaml,
     redacted: true,
+    ...buildEdits(redactedValues),
   }
-  const rootStates = { before: config.overrides, after: fixedValues, afterWithoutSecrets: redactedValues }
-  const edits = listEdits(rootStates, [])
-  const areAllEditsPrintable = edits.every((edit) => edit !== null)
-  return areAllEditsPrintable ? { ...redactedFix, edits } : redactedFix
 }
 
 /**

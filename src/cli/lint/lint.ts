@@ -41,13 +41,20 @@ export const lintCommand = defineCommand({
       return 0
     }
     if (options.batch) {
-      await runBatch(io, 'lint')
+      await runBatch(io, options.includeText ? 'lint-with-text' : 'lint')
       return 0
     }
     const paths = (await io.expandWildcards?.(filesAndFolders)) ?? filesAndFolders
     assertFixOptionsFit(options, paths)
-    const { output, verbose, all, write = false } = options
-    const reportOptions: ReportOptions = { output, verbose, all, colours: io.colours, secrets: io.secrets }
+    const { output, verbose, all, includeText, write = false } = options
+    const reportOptions: ReportOptions = {
+      output,
+      verbose,
+      all,
+      includeText,
+      colours: io.colours,
+      secrets: io.secrets,
+    }
     const input: LintInput = { ...options, paths }
     if (!options.fix) return printFindings(input, reportOptions, io)
     const { fixFiles } = await import('./fix.ts')

@@ -2,6 +2,7 @@ import type * as Api from '../api.d.ts'
 import { toLogSafeJson } from '../safe-text.ts'
 import { type Coverage, listGapFindings } from './coverage.ts'
 import { toFindingsJson } from './findings-json.ts'
+import { hideQuotesInFindings } from './hide-quotes.ts'
 import type { LocatedFinding } from './locate.ts'
 import type { ReportOptions } from './options.ts'
 import {
@@ -22,12 +23,15 @@ const jsonIndent = 2
  * be checked, and is null if the user named only files. The result must still be redacted before it is shown.
  */
 export function formatLintReport(
-  configurations: readonly CheckedConfiguration[],
+  checkedConfigurations: readonly CheckedConfiguration[],
   options: ReportOptions,
   coverage: Coverage | null = null,
 ): string {
+  const configurations = options.includeText
+    ? checkedConfigurations
+    : checkedConfigurations.map((checked) => ({ ...checked, verdict: hideQuotesInFindings(checked.verdict) }))
   if (options.output === 'json') {
-    const findingsJson = buildJsonReport(configurations, options.secrets, coverage)
+    const findingsJson = buildJsonReport(configurations, options, coverage)
     return `${toLogSafeJson(findingsJson, jsonIndent)}\n`
   }
   const locatedConfigurations = configurations.map(locateConfigurationFindings)
@@ -35,16 +39,15 @@ export function formatLintReport(
   return formatLintTextReport(locatedConfigurations, options, coverage)
 }
 
-/**
- * Lists the parts that were not checked, and then the findings of each configuration. `secrets` is used only
- * to redact the fixes.
- */
+type FixOptions = Pick<ReportOptions, 'secrets' | 'includeText'>
+
+/** Lists the parts that were not checked, and then the findings of each configuration. */
 export function buildJsonReport(
   configurations: readonly CheckedConfiguration[],
-  secrets: ReportOptions['secrets'],
+  options: FixOptions,
   coverage: Coverage | null,
 ): readonly Api.Finding[] {
-  const findingsJson = configurations.flatMap((configuration) => listFindingsAsJson(configuration, secrets))
+  const findingsJson = configurations.flatMap((configuration) => listFindingsAsJson(configuration, options))
   const gapsJson = listGapFindings(coverage).map((gapFinding) => ({
     ...toPositionAndTextJson(gapFinding),
     path: [],
@@ -55,7 +58,7 @@ export function buildJsonReport(
 
 function listFindingsAsJson(
   configuration: CheckedConfiguration,
-  secrets: ReportOptions['secrets'],
+  { secrets, includeText = false }: FixOptions,
 ): readonly Api.Finding[] {
   const { verdict, chart, locatedFindings, cluster, headerVersion } =
     locateConfigurationFindings(configuration)
@@ -63,7 +66,7 @@ function listFindingsAsJson(
   // all findings at once, because it limits the total size of their fixes.
   const findingsWithoutPosition = toFindingsJson(
     locatedFindings.map(({ finding }) => finding),
-    { config: verdict.config, chart, secrets },
+    { config: verdict.config, chart, secrets, includeText },
   )
   const clusterFields = cluster ? { cluster: cluster.uniqueLabel, installed: cluster.isInstallerFound } : {}
   // `headerVersion` is the chart version, if it was taken from a comment at the top of the values file.

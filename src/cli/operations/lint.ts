@@ -148,7 +148,7 @@ export const formatLintText = (
 
 /** Lists all findings as the library returns them, without secrets. */
 export function listRedactedFindings({ releases, coverage, secrets }: LintResult): readonly Api.Finding[] {
-  const findings = buildJsonReport(releases, secrets, coverage)
+  const findings = buildJsonReport(releases, { secrets, includeText: true }, coverage)
   // The casts are safe, because hiding secrets changes only strings, not the shape of the findings.
   return secrets.redactJson(findings as unknown as Json) as unknown as typeof findings
 }

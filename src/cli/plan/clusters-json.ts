@@ -16,11 +16,11 @@ import { toSettingsJson } from './settings-json.ts'
  */
 const maxSharedVersionNames = 20
 
-export function toClustersAssessmentJson(assessment: ClustersAssessment): object {
+export function toClustersAssessmentJson(assessment: ClustersAssessment, includeText: boolean): object {
   const versionGroupsByCluster = groupBySharedVersion(assessment.clusters)
   return {
     clusters: assessment.clusters.map((cluster) => ({
-      ...toClusterJson(cluster),
+      ...toClusterJson(cluster, includeText),
       ...toSharedVersionJson(cluster, versionGroupsByCluster.get(cluster)),
     })),
     unreadable: assessment.importProblems.map(({ file, line, message, hidesNoCluster }) => {
@@ -56,7 +56,7 @@ function toSharedVersionJson(
  * Lists the published fields one by one, so that renaming an internal field cannot change the output, and no
  * internal field with secrets can reach it.
  */
-function toClusterJson(cluster: AssessedCluster): object {
+function toClusterJson(cluster: AssessedCluster, includeText: boolean): object {
   const { nextUpgrade, runningHealth, driftDescription } = cluster
   const hasRunningState = runningHealth !== null || driftDescription !== null
   return {
@@ -72,7 +72,7 @@ function toClusterJson(cluster: AssessedCluster): object {
     support: cluster.support,
     ahead: cluster.laterUpgradeNotes,
     needsDecision: cluster.needsDecision,
-    ...toSettingsJson(cluster),
+    ...toSettingsJson(cluster, includeText),
     notChecked: toInstallerReportJson(cluster.installerReport).notChecked,
     file: cluster.file.name || null,
     running: hasRunningState ? describeRunningState(cluster) : undefined,

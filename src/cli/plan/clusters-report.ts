@@ -49,8 +49,12 @@ const emptyCell = '–'
 const threePartVersionPattern = /\.\d+\./
 
 /** Reports each virtual cluster with its next safe upgrade. The text ends with a newline. */
-export function formatClustersReport(assessment: ClustersAssessment, format: PlanFormat): string {
-  if (format === 'json') return `${toLogSafeJson(toClustersAssessmentJson(assessment), 2)}\n`
+export function formatClustersReport(
+  assessment: ClustersAssessment,
+  format: PlanFormat,
+  { includeText = false } = {},
+): string {
+  if (format === 'json') return `${toLogSafeJson(toClustersAssessmentJson(assessment, includeText), 2)}\n`
   const content = collectContent(assessment, format)
   const paragraphs = format === 'markdown' ? formatMarkdownParagraphs(content) : formatTextParagraphs(content)
   return toLogSafeText(`${paragraphs.join('\n\n')}\n`)

@@ -264,7 +264,7 @@ describe('plan', () => {
   })
 
   it('escapes markup from values', async () => {
-    const host = 'controlPlane: {ingress: {enabled: true, host: "<img src=x>|`a`"}}'
+    const host = 'controlPlane: {ingress: {annotations: {"<img src=x>|`a`": b}}}'
     const { out } = await tryRun(['plan', '--from', 'a', '--to', 'b', '-o', 'markdown'], { a: '', b: host })
     expect(out).toContain(String.raw`\<img src=x\>\|\`a\``)
   })

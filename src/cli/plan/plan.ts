@@ -11,6 +11,7 @@ import { planRepositories } from '../operations/plan-repositories.ts'
 import { planChange, createFileForUpgradeStep } from '../operations/plan.ts'
 import { toLogSafeJson } from '../safe-text.ts'
 import { loadTeamFile } from '../input/team-file.ts'
+import { hideQuotesInReport } from './hide-quotes.ts'
 import { formatPlan } from './report.ts'
 import {
   assertChartVersionSupported,
@@ -75,6 +76,7 @@ async function runPlanCommand(
   if (inputPaths.length > 0 || isAboutRunningClusters(options))
     return printNextUpgrades(inputPaths, options, io)
 
+  if (options.includeText) throw new UsageError('--include-text is for a FOLDER, without --from and --to')
   const folders = await findFolderPair(options, io)
   if (folders) return printFolderComparison(folders, options, io)
 
@@ -102,7 +104,13 @@ async function printNextUpgrades(
   io: Io,
 ): Promise<ExitCode> {
   const options = await normaliseChartOptions(io, rawOptions)
-  const unexpectedKey = findUnexpectedOption(options, ['fromChart', 'charts', 'cluster', 'output'])
+  const unexpectedKey = findUnexpectedOption(options, [
+    'fromChart',
+    'charts',
+    'cluster',
+    'output',
+    'includeText',
+  ])
   if (unexpectedKey !== undefined) {
     throw new UsageError(
       `${toFlag(unexpectedKey)} is about one change: use --from and --to, without other files`,
@@ -119,7 +127,9 @@ async function printNextUpgrades(
 
   const input = { inputs: inputPaths, fallbackChartVersion: options.fromChart, hostFacts }
   const { assessment, hasBlockersOrGaps } = await planClusters(input, io)
-  await io.out(truncateIfMarkdown(options, formatClustersReport(assessment, options.output)))
+  const { output, includeText = false } = options
+  const report = formatClustersReport(assessment, output, { includeText })
+  await io.out(truncateIfMarkdown(options, includeText ? report : hideQuotesInReport(report, output, io)))
   return hasBlockersOrGaps ? 1 : 0
 }
 
@@ -174,9 +184,8 @@ async function printFolderComparison(
     { from, to, chart: options.chart },
     io,
   )
-  await io.out(
-    truncateIfMarkdown(options, formatRepositoriesReport(options.output, affectedClusters, difference)),
-  )
+  const report = formatRepositoriesReport(options.output, affectedClusters, difference)
+  await io.out(truncateIfMarkdown(options, hideQuotesInReport(report, options.output, io)))
   return isSafeToApply ? 0 : 1
 }
 
@@ -199,7 +208,10 @@ async function printChangePlan(options: PlanOptions, io: Io): Promise<ExitCode> 
   const result = await planChange(options, io)
   if (!result.ok) return 1
   const { output } = options
-  const report = output === 'json' ? `${toLogSafeJson(result.report, 2)}\n` : formatPlan(result, output)
+  const report =
+    output === 'json'
+      ? hideQuotesInReport(`${toLogSafeJson(result.report, 2)}\n`, output, io)
+      : formatPlan(result, output)
   await io.out(truncateIfMarkdown(options, report))
   return result.isSafeToApply ? 0 : 1
 }

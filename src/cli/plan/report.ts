@@ -5,10 +5,12 @@ import {
   getChartMinor,
   describeUncheckedVersions,
 } from '../../core/cluster/changes/index.ts'
+import { UnknownTextQuotes } from '../../core/cluster/secrets/index.ts'
 import { formatPath, isInSupport, isOnlyForNewClusters } from '../../core/index.ts'
 import type { PlanReportWarning, PlanStep } from '../../operate/plan/plan.ts'
 import {
   formatPullRequestComment,
+  hideQuotesInStep,
   describeUncheckedField,
   formatFieldChange,
   formatLocation,
@@ -63,9 +65,14 @@ function formatPlanText(change: ChangeDetails): string {
     ...change.warnings.map((warning) => [toPrintableLine(formatWarning(warning))]),
     ...listVersionRemarks(change).map((remark) => [remark]),
     change.rebuildRemarks.map(toPrintableLine),
-    ...formatSteps(change.plan.stepsForDisplay),
   ]
-  const paragraphTexts = paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'))
+  const quotes = new UnknownTextQuotes([change.from.overrides, change.to.overrides])
+  const paragraphTexts = [
+    ...paragraphs.map((lines) => lines.map(quotes.hideInMessage)),
+    ...formatSteps(change.plan.stepsForDisplay.map((step) => hideQuotesInStep(step, quotes))),
+  ]
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
   return `${paragraphTexts.join('\n\n')}\n`
 }
 

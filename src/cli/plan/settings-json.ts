@@ -6,7 +6,12 @@ import {
   type Path,
   separatePossibleSecrets,
 } from '../../core/index.ts'
-import { isUnreadValuePlaceholder, redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
+import {
+  hideUnknownText,
+  isUnreadValuePlaceholder,
+  redact,
+  secretPlaceholder,
+} from '../../core/cluster/secrets/index.ts'
 import { walkTracedLeaves, type ImportedCluster, toPlainJson } from '../../repositories/index.ts'
 
 // Builds the part of the JSON output of `plan FOLDER` that shows the values of a virtual cluster, and where
@@ -19,8 +24,8 @@ type FileLinesByPath = Record<string, string>
 
 /** The field names are published. */
 interface SettingsJson {
-  /** The values, without secrets. */
-  readonly values: Json
+  /** The values, without secrets. They are missing if they have unknown text, unless that is asked for. */
+  readonly values?: Json
   readonly lines: FileLinesByPath
   /** The range of chart versions, if the repository gives one. */
   readonly versionRange?: Json
@@ -33,22 +38,25 @@ interface SettingsJson {
  * repository has `tracedCluster`, in which each value knows its file and line. A cluster from a single file
  * does not.
  */
-export function toSettingsJson({
-  importedRelease,
-  tracedCluster,
-  file,
-}: Pick<ImportedCluster, 'importedRelease' | 'tracedCluster' | 'file'>): SettingsJson {
-  const { hasValuesFromSecret } = importedRelease
+export function toSettingsJson(
+  {
+    importedRelease,
+    tracedCluster,
+    file,
+  }: Pick<ImportedCluster, 'importedRelease' | 'tracedCluster' | 'file'>,
+  includeText: boolean,
+): SettingsJson {
+  const options = { hasValuesFromSecret: importedRelease.hasValuesFromSecret, includeText }
   if (!tracedCluster) {
     return {
-      values: redactSettingValues(importedRelease.values, { hasValuesFromSecret }),
+      ...toValuesField(importedRelease.values, options),
       lines: findLinesInSingleFile(importedRelease, file.name),
     }
   }
   const { values, versionRange, unreadableValues } = tracedCluster
   const unreadableSourceNames = unreadableValues.map((source) => source.name)
   return {
-    values: redactSettingValues(toPlainJson(values), { hasValuesFromSecret }),
+    ...toValuesField(toPlainJson(values), options),
     lines: findLinesInRepository(tracedCluster),
     ...(versionRange && { versionRange: versionRange.value }),
     ...(unreadableSourceNames.length > 0 && { missing: unreadableSourceNames }),
@@ -108,12 +116,18 @@ function formatPathSegment(parent: Json, key: string): string {
  * Removes the secrets from values. If some values come from a Secret, it also removes all free text, meaning
  * the strings of settings that accept any text, because any of them may be secret.
  */
-function redactSettingValues(
+function toValuesField(
   values: JsonObject,
-  { hasValuesFromSecret }: { readonly hasValuesFromSecret: boolean },
-): Json {
+  {
+    hasValuesFromSecret,
+    includeText,
+  }: { readonly hasValuesFromSecret: boolean; readonly includeText: boolean },
+): Pick<SettingsJson, 'values'> {
   const { values: redactedValues } = redact(values)
-  return hasValuesFromSecret ? redactFreeText(redactedValues) : redactedValues
+  const printedValues = hasValuesFromSecret ? (redactFreeText(redactedValues) as JsonObject) : redactedValues
+  return includeText || hideUnknownText(printedValues).unknownTexts.length === 0
+    ? { values: printedValues }
+    : {}
 }
 
 function redactFreeText(values: JsonObject): Json {

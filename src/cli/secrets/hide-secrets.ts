@@ -13,7 +13,8 @@ const jsonStartPattern = /^[[{]/
 
 /**
  * Wraps the input and output of one command, so that the secrets of everything it reads are redacted in
- * everything it prints. Only `outUnredacted` keeps them.
+ * everything it prints. Only `outUnredacted` keeps them. Standard error also loses unknown text, because the
+ * action publishes it.
  */
 export function createRedactingIo(io: Io, args: readonly string[]): Io {
   const secrets = new KnownSecrets()
@@ -29,7 +30,7 @@ export function createRedactingIo(io: Io, args: readonly string[]): Io {
     out: (textOrBytes) =>
       io.out(typeof textOrBytes === 'string' ? redactReport(textOrBytes, secrets) : textOrBytes),
     outUnredacted: (text) => io.out(text),
-    err: (text) => io.err(secrets.redactText(text)),
+    err: (text) => io.err(secrets.redactText(secrets.unknownText.hideInMessage(text))),
   }
 }
 

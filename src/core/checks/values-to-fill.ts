@@ -65,7 +65,7 @@ function findSecretsToFill(effectiveValues: JsonObject): readonly ValueToFill[] 
       const location = variableName ?? formatPath(path)
       secretsToFill.push({
         path,
-        title: t`Password, token or key`,
+        title: t`Secret or other omitted text`,
         help: t`Replace ${secretPlaceholder} in ${location}`,
       })
     } else if (!isProxyListed) {

@@ -1,4 +1,4 @@
-import { getAtPath, groupItems, type JsonObject, type Path } from '../../core/index.ts'
+import { asList, getAtPath, groupItems, type Json, type JsonObject, type Path } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { findTitledSetting, nameSetting } from '../help/setting-name.ts'
 import {
@@ -75,7 +75,11 @@ function buildLines(
   }
   const title = path.slice(settingPath.length).join('.')
   const isEmptyTextSet = title !== '' && labelMapPattern.test(path.at(-2) ?? '')
-  const words = describeValues(compared.maskedBefore, compared.maskedAfter, { isEmptyTextSet })
+  const words = describeValues(
+    omitKeptTexts(compared.maskedBefore, compared.before, compared.after),
+    omitKeptTexts(compared.maskedAfter, compared.after, compared.before),
+    { isEmptyTextSet },
+  )
   if (words) return [{ title, ...words }]
   const itemLines = namesItems ? describeNamedItems(compared) : []
   if (itemLines.length > 0)
@@ -83,6 +87,17 @@ function buildLines(
   // The inner keys of a rule, such as `requiredDuringSchedulingIgnoredDuringExecution`, tell a reader little.
   const partPath = path.slice(0, settingPath.length + 1)
   return [{ title: partPath[settingPath.length] ?? '', ...describePart(partPath, values) }]
+}
+
+/** A masked flag that stays in its list must not hide the flags that are added or removed beside it. */
+function omitKeptTexts(
+  masked: Json | undefined,
+  list: Json | undefined,
+  otherList: Json | undefined,
+): Json | undefined {
+  if (!Array.isArray(masked)) return masked
+  const keptTexts = new Set<Json | undefined>(asList(otherList).filter((item) => typeof item === 'string'))
+  return masked.filter((_, index) => !keptTexts.has(asList(list)[index]))
 }
 
 /** Turns `CronJob/{{ .Release.Name }}-backup` into `CronJob backup`. A key without a name is a whole text. */

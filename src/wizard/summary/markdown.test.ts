@@ -55,3 +55,15 @@ test('only YAML of several lines becomes a code block, inside its list item', ()
 - **Text:** a b
 `)
 })
+
+test('unknown text and the reasons for accepted findings stay out', () => {
+  const values = { env: [{ name: 'PIN', value: '4821' }], id: 'Zk3vQ9xT7mWb' }
+  const answers = [
+    rowOf('Variables', '- name: PIN\n  value: "4821"', { isCode: true }),
+    rowOf('Client', 'ID Zk3vQ9xT7mWb'),
+    rowOf('Accepted', 'a-rule', { id: 'mute/a-rule', secondaryText: 'pelican' }),
+  ]
+  const markdown = formatSummaryMarkdown(summaryWith({ answers, values }))
+  expect(markdown).toContain('name: PIN')
+  expect(markdown).not.toMatch(/4821|Zk3v|pelican/)
+})

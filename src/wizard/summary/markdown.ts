@@ -1,8 +1,23 @@
+import { hideUnknownTextInFile, UnknownTextQuotes } from '../../core/cluster/secrets/index.ts'
 import type { SummaryRow } from './row.ts'
 import { type ConfigSummary, groupSummaryRows } from './summarise.ts'
 import { escapeMarkdownText, formatCodeBlock } from '../../core/text/markdown.ts'
 
 // Formats the summary of a config as Markdown, for a ticket or a pull request.
+
+/** Returns a function that hides the unknown text in a row of the summary. */
+export function createRowHider({ values }: ConfigSummary): (row: SummaryRow) => SummaryRow {
+  const { hideInMessage } = new UnknownTextQuotes([values])
+  return (row) => {
+    const valueText = row.isCode ? hideUnknownTextInFile(row.valueText, [values]).text : row.valueText
+    const isUserReason = row.id.startsWith('mute/')
+    return {
+      ...row,
+      valueText: hideInMessage(valueText),
+      secondaryText: isUserReason ? '' : hideInMessage(row.secondaryText ?? ''),
+    }
+  }
+}
 
 /** Formats a row as a list item. A value that is YAML of several lines becomes a code block in that item. */
 function formatRow({ title, valueText, secondaryText, isCode }: SummaryRow): string {
@@ -16,8 +31,9 @@ function formatRow({ title, valueText, secondaryText, isCode }: SummaryRow): str
 
 /** Returns a heading, one list for each section of the summary, and then the sentences in `remarks`. */
 export function formatSummaryMarkdown(summary: ConfigSummary, remarks: readonly string[] = []): string {
+  const hideInRow = createRowHider(summary)
   const sections = groupSummaryRows(summary).map(
-    ({ title, rows }) => `### ${title}\n\n${rows.map(formatRow).join('\n')}`,
+    ({ title, rows }) => `### ${title}\n\n${rows.map(hideInRow).map(formatRow).join('\n')}`,
   )
   const heading = `## ${escapeMarkdownText(summary.title)}`
   const paragraphs = [heading, ...sections, ...remarks.map(escapeMarkdownText)]

@@ -208,9 +208,19 @@ test.each<{ path: string; before: Json; after: Json; lines: string }>([
   { path: `${plane}.scheduling.nodeSelector`, before: { a: 'x' }, after: { a: '' }, lines: 'a x → ""' },
   {
     path: env,
-    before: [variable('SMTP', 'correct-horse'), variable('GOMEMLIMIT', '900MiB')],
-    after: [variable('SMTP', 'battery-staple'), variable('GOMEMLIMIT', '1800MiB')],
-    lines: 'SMTP Changed; GOMEMLIMIT 900MiB → 1800MiB',
+    before: [variable('ADMIN_LOGIN', 'letmein'), variable('TZ', 'UTC'), variable('GOMEMLIMIT', '900MiB')],
+    after: [
+      variable('ADMIN_LOGIN', 'opensesame'),
+      variable('TZ', 'Europe/Lisbon'),
+      variable('GOMEMLIMIT', '1800MiB'),
+    ],
+    lines: 'ADMIN_LOGIN Changed; TZ UTC → Europe/Lisbon; GOMEMLIMIT 900MiB → 1800MiB',
+  },
+  {
+    path: 'controlPlane.distro.k8s.scheduler.extraArgs',
+    before: ['--id=Zk3vQ9xT7mWb'],
+    after: ['--id=Zk3vQ9xT7mWb', '--v=2'],
+    lines: 'Added: --v=2',
   },
   {
     path: 'plugins',

@@ -6,6 +6,7 @@ export {
   unusedCommentRuleId,
   getUnusedCommentRuleTexts,
   addAcceptComment,
+  findAcceptComments,
 } from './comments.ts'
 export { fileRuleIds } from './file-rules.ts'
 export { readTeamFile, type ReadTeamResult, type TeamProblem } from './read-team.ts'

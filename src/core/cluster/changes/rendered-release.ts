@@ -39,6 +39,8 @@ export interface RenderedRelease {
   readonly firstInstalledMinor?: string | null
   /** The Kubernetes version of the host is a default, not set by the user. */
   readonly isKubeVersionAssumed?: boolean
+  /** Descriptions of its values hide only detected secrets, because they are not published. */
+  readonly showsUnknownText?: true
 }
 
 /** Returns `0.39` also for a package, whose `catalog.minor` is an ID. */

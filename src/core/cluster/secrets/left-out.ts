@@ -70,3 +70,10 @@ export function isChangeImpactUnknown(config: Config): boolean {
   if (!hasRunningRelease) return false
   return hasIncompleteRunningValues(config) || listOmittedSettings(valuesText, overrides).length > 0
 }
+
+/**
+ * This comment ends a values file that came from a URL with omissions. It stays with drafts, downloads and
+ * later links.
+ */
+export const incompleteFileComment =
+  '# Incomplete: opened from an address without free text.\n# Ask for a link from Share.\n'

@@ -31,7 +31,7 @@ interface Conversion {
 const maxAliasExpansion = 4
 
 /** Matches an action of a Go template, such as `{{ .Release.Name }}`. */
-const templateActionPattern = /\{\{[^{}\n]*\}\}/g
+export const templateActionPattern = /\{\{[^{}\n]*\}\}/g
 const nonEmptyLinePattern = /^.+$/gm
 
 /**

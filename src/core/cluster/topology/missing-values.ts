@@ -216,3 +216,6 @@ export const optionalUserInputs: readonly UserInputAtPath[] = [
     todoCommentText: 'host and port of the load balancer in front of the machines',
   },
 ]
+
+export const listTodoCommentTexts = (): readonly string[] =>
+  [...requiredInputs, ...optionalUserInputs].map(({ todoCommentText }) => todoCommentText)

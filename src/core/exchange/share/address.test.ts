@@ -43,7 +43,7 @@ test('an address says what it lacks, without keys of the user', () => {
   expect(opened.config.overrides).toEqual(safe)
   expect(opened.omittedContent).toEqual({ settings: [env], parts: ['unknown', 'mutes'] })
   expect(opened.warnings).toEqual([
-    `This configuration is incomplete, because the address bar leaves out free text. Missing: ${env}, unknown settings, reasons for silenced rules. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
+    `This configuration is incomplete, because the address bar leaves out free text. Missing: ${env}, unknown settings, reasons for silenced rules. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share that includes the text.`,
   ])
 })
 

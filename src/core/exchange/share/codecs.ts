@@ -35,6 +35,8 @@ export interface LinkContent {
   readonly x?: JsonObject
   /** The paths of the values that the sender marked as "Not a secret". */
   readonly s?: readonly Path[]
+  /** What the sender has held back, beside the values that have a placeholder. */
+  readonly h?: readonly string[]
 }
 
 /** The place in the wizard that a link opens: IDs of a step and an output tab. */
@@ -71,7 +73,7 @@ export const linkLimits = { fragment: 65_536, inflated: 1_048_576 } as const
 const maxChatLinkLength = 600
 
 /** Since codec 2, a link stores a list: the values, the chart, and then these fields in this order. */
-const optionalKeys = ['r', 'k', 'm', 'p', 'n', 'x', 's'] as const
+const optionalKeys = ['r', 'k', 'm', 'p', 'n', 'x', 's', 'h'] as const
 type OptionalKey = (typeof optionalKeys)[number]
 /** Stands in the list for a field that is not set. */
 const unsetField = 0
@@ -111,10 +113,10 @@ const codec5 = createListCodec({
   lastKey: 's',
   getTextShortener: shortenLazily(knownTextLines),
 })
-/** Also knows the lines with which the backup job tags its backups in S3. */
+/** Adds what is held back, and knows the lines with which the backup job tags its backups in S3. */
 const codec6 = createListCodec({
   version: '6',
-  lastKey: 's',
+  lastKey: 'h',
   getTextShortener: shortenLazily([...knownTextLines, ...hostTagLines]),
 })
 
@@ -129,7 +131,7 @@ export function writeFragment(content: LinkContent): string {
   const encode = (codec: LinkCodec): string => `${codec.version}.${codec.write(content)}`
   const oldestCodec = chooseOldestCodec(content)
   const compatibleFragment = encode(oldestCodec)
-  if (compatibleFragment.length <= maxChatLinkLength) return compatibleFragment
+  if (oldestCodec === codec6 || compatibleFragment.length <= maxChatLinkLength) return compatibleFragment
   const [fragment5, fragment6] = [encode(codec5), encode(codec6)]
   const shortFragment = fragment6.length < fragment5.length ? fragment6 : fragment5
   if (oldestCodec === codec5) return shortFragment
@@ -138,7 +140,8 @@ export function writeFragment(content: LinkContent): string {
 }
 
 function chooseOldestCodec(content: LinkContent): LinkCodec {
-  const { n: senderTexts, x: omittedContent, s: notSecretPaths } = content
+  const { n: senderTexts, x: omittedContent, s: notSecretPaths, h: heldBackParts } = content
+  if (heldBackParts) return codec6
   // A whole values file always gets the codec that can shorten the known texts in the file.
   const hasValuesFile = Boolean(senderTexts?.['file'])
   if (notSecretPaths || hasValuesFile) return codec5

@@ -48,7 +48,12 @@ test('a mark "Not a secret" without a value is dropped', () =>
 test('the sender is told if a link is too long', () => {
   const noise = Array.from({ length: 9000 }, (_, index) => Math.sin(index))
   const overrides: JsonObject = { noise }
-  const { fragment, limitErrorMessage } = encodeLink({ ...defaultConfig, overrides }, defaultConfig)
+  const { fragment, limitErrorMessage } = encodeLink(
+    { ...defaultConfig, overrides },
+    defaultConfig,
+    {},
+    { withUnknownText: true },
+  )
   expect(limitErrorMessage).toContain('characters; the limit is')
   expect(decodeLink(fragment, defaultConfig)).toMatchObject({ problem: 'too-long' })
 })

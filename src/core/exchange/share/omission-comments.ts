@@ -1,4 +1,5 @@
 import {
+  incompleteFileComment,
   listOmittedSettings,
   omittedSettingTodoText,
   buildPartlyOmittedComment,
@@ -13,14 +14,8 @@ import { unwrapComments } from '../../text/values/comments/wrap-comment.ts'
 // The URL in the address bar omits every text that could be a secret. When somebody opens such a URL, this
 // file marks the omitted settings with comments in the values file.
 
-/**
- * This comment ends a values file that came from a URL with omissions. It stays with drafts, downloads and
- * later links.
- */
-const fileComment = '# Incomplete: opened from an address without free text.\n# Ask for a link from Share.\n'
-
-/** The same comment on one line and without `#` signs, to find it however its lines are wrapped. */
-const unwrappedFileComment = unwrapComments(`\n${fileComment}`).trim()
+/** The last comment of the file on one line and without `#`, to find it however it is wrapped. */
+const unwrappedFileComment = unwrapComments(`\n${incompleteFileComment}`).trim()
 
 /** The number of to-do comments is limited, because adding one means parsing the whole file again. */
 const maxTodoComments = 20
@@ -50,7 +45,7 @@ export function addOmissionComments({ text, overrides }: Config, omittedSettings
     .filter((path) => !todoPaths.includes(path))
     .map((path) => buildPartlyOmittedComment(path.join('.')))
   const hasFileComment = unwrapComments(valuesText).includes(unwrappedFileComment)
-  if (!hasFileComment) endComments.push(fileComment)
+  if (!hasFileComment) endComments.push(incompleteFileComment)
   return ensureFinalNewline(valuesText) + endComments.join('')
 }
 

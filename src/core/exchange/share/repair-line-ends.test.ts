@@ -16,7 +16,7 @@ test('a draft with CR CR LF gets its scripts back, and keeps later edits of the 
 })
 
 test('a link with CR CR LF is repaired, and says so', () => {
-  const { fragment } = encodeLink(damaged, defaultConfig, {}, { withComments: true })
+  const { fragment } = encodeLink(damaged, defaultConfig, {}, { withComments: true, withUnknownText: true })
   expect(decodeLink(fragment, defaultConfig)).toMatchObject({
     config: { text, overrides: { scripts: ['one\n\ntwo\n'] } },
     warnings: [expect.stringContaining('line ends')],

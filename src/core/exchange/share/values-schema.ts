@@ -32,21 +32,32 @@ export const draftValuesSchema = createValuesSchema(draftValuesLimits)
 function createValuesSchema(limits: TreeLimits) {
   return z.custom<JsonObject>(
     (value) =>
-      typeof value === 'object' && value !== null && !Array.isArray(value) && isSafeTree(value, limits),
+      typeof value === 'object' &&
+      value !== null &&
+      !Array.isArray(value) &&
+      findExceededLimit(value, limits) === null,
   )
 }
 
-/** Checks whether a JSON tree is within the limits, and has no key that could reach a prototype. */
-function isSafeTree(root: Json, limits: TreeLimits): boolean {
+/** `name` is a key that could reach a prototype, and `number` one that JSON cannot store. */
+export type ValuesLimit = keyof TreeLimits | 'name' | 'number'
+
+/** Returns the first limit that a JSON tree exceeds, or null. */
+export function findExceededLimit(root: Json, limits: TreeLimits): ValuesLimit | null {
   let nodeCount = 0
-  const isSafeKey = (key: string): boolean => key !== '__proto__' && key.length <= limits.maxKeyLength
-  const isSafeNode = (value: Json, depth: number): boolean => {
+  const checkNode = (value: Json, depth: number): ValuesLimit | null => {
     nodeCount++
-    if (nodeCount > limits.maxNodes || depth > limits.maxDepth) return false
-    if (typeof value === 'string') return value.length <= limits.maxTextLength
-    if (typeof value === 'number') return Number.isFinite(value)
-    if (typeof value !== 'object' || value === null) return true
-    return Object.entries(value).every(([key, child]) => isSafeKey(key) && isSafeNode(child, depth + 1))
+    if (nodeCount > limits.maxNodes) return 'maxNodes'
+    if (depth > limits.maxDepth) return 'maxDepth'
+    if (typeof value === 'string') return value.length > limits.maxTextLength ? 'maxTextLength' : null
+    if (typeof value === 'number') return Number.isFinite(value) ? null : 'number'
+    if (typeof value !== 'object' || value === null) return null
+    for (const [key, child] of Object.entries(value)) {
+      if (key === '__proto__') return 'name'
+      const limit = key.length > limits.maxKeyLength ? 'maxKeyLength' : checkNode(child, depth + 1)
+      if (limit) return limit
+    }
+    return null
   }
-  return isSafeNode(root, 0)
+  return checkNode(root, 0)
 }

@@ -77,13 +77,15 @@ test.each([
 
 test('the diff in a comment has no secret, HTML or mention, and the steps have numbers', () => {
   const comment = formatPullRequestComment(withSteps('a', 'b'), [
-    added('password: Xk93jfQp2Lw8\n# <b> & @all #1\n'),
+    added('password: Xk93jfQp2Lw8\nto: &a <b> # @all #1\n"@all": 1\n'),
   ])
-  expect(comment).toContain('+1,2 @@\n+password: REPLACE-ME\n+# &lt;b&gt; &amp; &commat;all &num;1</pre>')
+  expect(comment).toContain(
+    '+1,3 @@\n+password: REPLACE-ME\n+to: &amp;a &lt;b&gt; # …\n+"&commat;all": 1</pre>',
+  )
   expect(comment.match(/\S+(?=\\\. Step)/g)).toEqual(['1', '2'])
 })
 
-const words = (length: number): string => `${'a'.repeat(99)}\n`.repeat(length / 100)
+const words = (length: number): string => `${'a/'.repeat(49)}a\n`.repeat(length / 100)
 
 test.each<{ files: ChangedFile[]; step: string; parts: string[] }>([
   { files: [added(words(70_000))], step: 'a', parts: ['lines are too long', 'Step'] },

@@ -89,13 +89,13 @@ export const secretPlaceholderRule: Rule = {
   id: 'secret-placeholder-left',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
-  title: 'A password, token or key is missing',
-  why: 'Shared links and exported files omit it. Add it here, or in a separate values file that you pass last.',
+  title: 'A value was left out',
+  why: 'Links and exported files omit secrets, and links also text that could be secret. Add it here, or in a separate values file that you pass last.',
   docs: ['https://helm.sh/docs/chart_template_guide/values_files/'],
   check: ({ overrides }) =>
     findOmittedSecrets(overrides).map((path) => ({
       paths: [path],
-      message: t`${formatPath(path)} contains the placeholder ${secretPlaceholder} instead of a secret.`,
+      message: t`${formatPath(path)} contains the placeholder ${secretPlaceholder} instead of its value.`,
     })),
   examples: {
     bad: [
