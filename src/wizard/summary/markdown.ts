@@ -9,7 +9,11 @@ import { escapeMarkdownText, formatCodeBlock } from '../../core/text/markdown.ts
 export function createRowHider({ values }: ConfigSummary): (row: SummaryRow) => SummaryRow {
   const { hideInMessage } = new UnknownTextQuotes([values])
   return (row) => {
-    const valueText = row.isCode ? hideUnknownTextInFile(row.valueText, [values]).text : row.valueText
+    // A block or a quoted text is read as YAML only below a key.
+    const key = /^[|>"']/.test(row.valueText) ? 'value: ' : ''
+    const valueText = row.isCode
+      ? hideUnknownTextInFile(key + row.valueText, [values]).text.slice(key.length)
+      : row.valueText
     const isUserReason = row.id.startsWith('mute/')
     return {
       ...row,

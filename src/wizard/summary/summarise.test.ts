@@ -137,7 +137,8 @@ test('an edited backup job is not called ours, and nothing hides between manifes
   ])
   expect(edited.unexplainedSettings.map(({ title }) => title)).toEqual(['Extra host manifests: CronJob'])
   const hidden = template.replace('\n---\n', '\n--- {kind: Hidden}\n').replace('Forbid', 'Allow')
-  expect(textOf(typed(backedUp, manifests, hidden))).toContain('kind: Hidden')
+  const { unexplainedSettings } = summaryOf(typed(backedUp, manifests, hidden))
+  expect(unexplainedSettings.map(({ valueText }) => valueText).join()).toContain('kind: Hidden')
 })
 
 test("a manifest of the user beside ours does not make ours the user's own", () => {
@@ -181,7 +182,7 @@ test('Markdown has no secrets and no active text', () => {
   )
   const text = textOf(typed(typed(config, '<img>', '[x](y) @all'), 'lines', 'a\n```\nb'))
   expect(text).not.toMatch(/hunter2|<img>|\[x\]|@all/)
-  expect(text).toContain('````yaml')
+  expect(text.match(/`+/g)).toEqual(['```', '```'])
 })
 
 test('the failures that are tolerated are said once', () => {
