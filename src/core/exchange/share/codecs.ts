@@ -5,6 +5,7 @@ import { crc24, fromBase64url, inflate, toBase64url } from './bytes.ts'
 import dictionaryLines from './dictionary-2.json'
 import knownTextLines from './passages-5.json'
 import hostTagLines from './passages-6.json'
+import highlyAvailableLines from './passages-7.json'
 import { type KnownTextShortener, createKnownTextShortener } from './passages.ts'
 
 // Encodes the content of a shared link as the URL fragment `VERSION.PAYLOAD`, and decodes it. VERSION is the
@@ -113,15 +114,21 @@ const codec5 = createListCodec({
   lastKey: 's',
   getTextShortener: shortenLazily(knownTextLines),
 })
-/** Adds what is held back, and knows the lines with which the backup job tags its backups in S3. */
+/** Also knows the lines with which the backup job tags its backups in S3. */
 const codec6 = createListCodec({
   version: '6',
-  lastKey: 'h',
+  lastKey: 's',
   getTextShortener: shortenLazily([...knownTextLines, ...hostTagLines]),
+})
+/** Adds what is held back, and knows Highly available with its sysctls and its selectors for any release. */
+const codec7 = createListCodec({
+  version: '7',
+  lastKey: 'h',
+  getTextShortener: shortenLazily([...knownTextLines, ...hostTagLines, ...highlyAvailableLines]),
 })
 
 /** All codecs ever used for links. Never remove one. */
-export const linkCodecs: readonly LinkCodec[] = [codec6, codec5, codec4, codec3, codec2, codec1]
+export const linkCodecs: readonly LinkCodec[] = [codec7, codec6, codec5, codec4, codec3, codec2, codec1]
 
 /**
  * Returns the fragment of a new link. It uses the oldest suitable codec, so that an older wizard can open the
@@ -131,9 +138,9 @@ export function writeFragment(content: LinkContent): string {
   const encode = (codec: LinkCodec): string => `${codec.version}.${codec.write(content)}`
   const oldestCodec = chooseOldestCodec(content)
   const compatibleFragment = encode(oldestCodec)
-  if (oldestCodec === codec6 || compatibleFragment.length <= maxChatLinkLength) return compatibleFragment
-  const [fragment5, fragment6] = [encode(codec5), encode(codec6)]
-  const shortFragment = fragment6.length < fragment5.length ? fragment6 : fragment5
+  if (oldestCodec === codec7 || compatibleFragment.length <= maxChatLinkLength) return compatibleFragment
+  const [fragment5, fragment7] = [encode(codec5), encode(codec7)]
+  const shortFragment = fragment7.length < fragment5.length ? fragment7 : fragment5
   if (oldestCodec === codec5) return shortFragment
   // An older wizard cannot open these codecs, so they are used only if they halve the length.
   return shortFragment.length < compatibleFragment.length / 2 ? shortFragment : compatibleFragment
@@ -141,7 +148,7 @@ export function writeFragment(content: LinkContent): string {
 
 function chooseOldestCodec(content: LinkContent): LinkCodec {
   const { n: senderTexts, x: omittedContent, s: notSecretPaths, h: heldBackParts } = content
-  if (heldBackParts) return codec6
+  if (heldBackParts) return codec7
   // A whole values file always gets the codec that can shorten the known texts in the file.
   const hasValuesFile = Boolean(senderTexts?.['file'])
   if (notSecretPaths || hasValuesFile) return codec5

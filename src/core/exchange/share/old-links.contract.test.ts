@@ -9,6 +9,7 @@ import pieces from './dictionary-2.json'
 import { decodeLink } from './index.ts'
 import passages from './passages-5.json'
 import hostTagPassages from './passages-6.json'
+import highlyAvailablePassages from './passages-7.json'
 
 interface Line {
   readonly id: string
@@ -27,6 +28,7 @@ const linesOf = (codec: string): readonly string[] =>
  * meaning never change.
  */
 const frozen = [
+  { codec: '7', lines: 20, hash: '0aceffbc0ccb005362f8fe125c4a51ffb3eebda8a7fcb13968af6c9589fe844c' },
   { codec: '6', lines: 20, hash: '86b71c1cb6050dbeba9e42c73e5fb0a5bbbf589fd091fc1d59816edbbdace385' },
   { codec: '5', lines: 18, hash: 'dccbfef9f41a02db8ca85eeab825747edb1350dfe2514dfeb2fe9dff0264da0f' },
   { codec: '4', lines: 17, hash: 'fc4b45783ce1c6b0bd791a1ae1a278ec6fa884f4e7c31600939d00a160844a14' },
@@ -44,6 +46,11 @@ test('the passages of codec 5 never change', () =>
 test('the passages of codec 6 never change', () =>
   expect(sha256(hostTagPassages.join(''))).toBe(
     '972ba3553aebb0c5f8a964627116ed6c6bc738a0c8ae4ecbdfd64482e0a0f35c',
+  ))
+
+test('the passages of codec 7 never change', () =>
+  expect(sha256(highlyAvailablePassages.join(''))).toBe(
+    'eab69175a29c089bd08c38a22c4884680237f4d03cda567026f53c4fc112e2e2',
   ))
 
 test('every codec has recorded links', () =>
@@ -88,6 +95,7 @@ describe.each(frozen)('links of codec $codec', ({ codec, lines, hash }) => {
         notSecret,
         place,
         missing: omittedContent,
+        heldBack: decoded.heldBackParts,
         ...notes,
       }
       return sorted(opened) !== sorted(meaning)

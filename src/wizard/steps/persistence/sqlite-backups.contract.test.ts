@@ -43,7 +43,7 @@ test.each([false, true])('a link with the S3 job stays short; with comments: %s'
   const measure = (config: Config) =>
     encodeLink({ ...config, text: viewOf(config).valuesYaml }, defaultConfig, {}, { withComments }).fragment
       .length
-  expect(measure(withEtcd)).toBeLessThan(750)
+  expect(measure(withEtcd)).toBeLessThan(400)
   expect(measure(withSqlite)).toBeLessThan(1400)
 })
 
