@@ -39,8 +39,8 @@ test('the install command is a few keys from the title, and no command is cut of
   const copy = page.getByRole('button', { name: /^Copy helm install/ })
   await expect(copy).toBeVisible()
   await wizard.heading.focus()
-  // The summary, backups, three choices, the link and four folds of the check, the trial, the shell, Copy.
-  for (let count = 0; count < 13; count++) await page.keyboard.press('Tab')
+  // The summary, backups, three choices, the link and two folds of the check, the trial, the shell, Copy.
+  for (let count = 0; count < 11; count++) await page.keyboard.press('Tab')
   await expect(copy).toBeFocused()
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 720 })

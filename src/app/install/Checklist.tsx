@@ -42,6 +42,8 @@ const textsByStatus = {
 type RequirementStatus = keyof typeof textsByStatus
 
 const maxUnfoldedOpenRows = 3
+/** Never folded: the user did not ask for these sysctls, and no pasted output shows that they are allowed. */
+const keepaliveRowId = 'software/keepalive-sysctls'
 
 interface HostChecklistProps {
   readonly rows: readonly ChecklistRow[]
@@ -81,7 +83,9 @@ export function HostChecklist({ rows, isHostCheck = false }: HostChecklistProps)
     rows.filter((row) => getRequirementStatus(row, state) === 'missing').map(({ id }) => id),
   )
   const foldedIds = pinnedIds ?? (isHostCheck && openIds.length > maxUnfoldedOpenRows ? openIds : [])
-  const foldedRows = rows.filter(({ id }) => foldedIds.includes(id) && !missingIds.includes(id))
+  const foldedRows = rows.filter(
+    ({ id }) => foldedIds.includes(id) && !missingIds.includes(id) && id !== keepaliveRowId,
+  )
   const renderRow = (row: ChecklistRow) => (
     <RequirementRow
       key={row.id}
@@ -115,8 +119,6 @@ function describeFoldedRows(rows: readonly ChecklistRow[], openIds: readonly str
 function isOnlyUnchecked(row: ChecklistRow, state: WizardState): boolean {
   // Without this check, the installation could overwrite another one.
   if (row.id === 'free-name') return false
-  // The user did not ask for these sysctls, and no pasted output shows that they are allowed.
-  if (row.id === 'software/keepalive-sysctls') return false
   // A new cluster on EKS has neither, and its volumes would stay Pending.
   const check = state.view.hostCheckResults.find(({ id }) => id === row.id)
   if (check && (offersClassManifest(check) || check.ruleId === ebsDriverRuleId)) return false
