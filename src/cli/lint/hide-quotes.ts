@@ -5,7 +5,10 @@ import type { LintVerdict } from './check-values.ts'
 export function hideQuotesInFindings(verdict: LintVerdict): LintVerdict {
   const { config } = verdict
   if (!config || verdict.findings.length === 0) return verdict
-  const { hideInMessage } = new UnknownTextQuotes([config.overrides, config.cluster.previous?.values ?? {}])
+  const { hideInMessage } = new UnknownTextQuotes(
+    [config.overrides, config.cluster.previous?.values ?? {}],
+    [config.release.name, config.release.namespace],
+  )
   const findings = verdict.findings.map((finding) => ({
     ...finding,
     message: hideInMessage(finding.message),

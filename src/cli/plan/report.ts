@@ -5,11 +5,11 @@ import {
   getChartMinor,
   describeUncheckedVersions,
 } from '../../core/cluster/changes/index.ts'
-import { UnknownTextQuotes } from '../../core/cluster/secrets/index.ts'
 import { formatPath, isInSupport, isOnlyForNewClusters } from '../../core/index.ts'
 import type { PlanReportWarning, PlanStep } from '../../operate/plan/plan.ts'
 import {
   formatPullRequestComment,
+  collectQuotesOfChange,
   hideQuotesInStep,
   describeUncheckedField,
   formatFieldChange,
@@ -66,7 +66,7 @@ function formatPlanText(change: ChangeDetails): string {
     ...listVersionRemarks(change).map((remark) => [remark]),
     change.rebuildRemarks.map(toPrintableLine),
   ]
-  const quotes = new UnknownTextQuotes([change.from.overrides, change.to.overrides])
+  const quotes = collectQuotesOfChange(change)
   const paragraphTexts = [
     ...paragraphs.map((lines) => lines.map(quotes.hideInMessage)),
     ...formatSteps(change.plan.stepsForDisplay.map((step) => hideQuotesInStep(step, quotes))),

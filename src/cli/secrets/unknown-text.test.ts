@@ -13,7 +13,15 @@ const writeValues = (id: string, flag = '--v=2'): string => `controlPlane:
 const install = (values: string): string =>
   release('oak', `  values:\n${values.replaceAll(/^(?=.)/gm, '    ')}`, '0.36.1')
 const malformed = writeValues('Kanari7xT2mWb', 'Kanari9Q3z is wrong')
+const named = (size: string): string =>
+  install(`controlPlane:
+  statefulSet:
+    env: [{name: DD_ENV, value: team-search-prod}, {name: NOTE, value: "pr48213 by Kanari9Q3z"}]
+    persistence: {volumeClaim: {size: ${size}}}
+`).replaceAll('name: oak', 'name: team-search-prod')
 const files = {
+  'small/pr48213.yaml': named('5Gi'),
+  'large/pr48213.yaml': named('8Gi'),
   'old/a.yaml': install(writeValues('Kanari4Wn8Zr')),
   'new/a.yaml': install(writeValues('Kanari7xT2mWb')),
   'bad/a.yaml': install(malformed),
@@ -44,6 +52,18 @@ test.each(['lint typo.yaml -o json', 'lint --batch', 'plan new -o json', 'render
   '%s has it with --include-text',
   async (command) => expect(await run(`${command} --include-text`)).toContain('Kanari7xT2mWb'),
 )
+
+test.each([
+  ['plan large', 'pr48213.yaml'],
+  ['plan --from small --to large -o markdown', '| team-search-prod |'],
+  ['plan --from small/pr48213.yaml --to large/pr48213.yaml', 'team-search-prod, on'],
+  ['plan --from small/pr48213.yaml --to large/pr48213.yaml -o markdown', 'team-search-prod, on'],
+  ['render large/pr48213.yaml --hide-secrets', 'name: team-search-prod-headless'],
+])('%s keeps names that unknown text repeats', async (command, name) => {
+  const report = await run(command)
+  expect(report).toContain(name)
+  expect(report).not.toContain('Kanari')
+})
 
 test('a diff shows a line of which only the hidden value changes', async () => {
   const comment = await run('plan --from old/a.yaml --to new/a.yaml -o markdown')

@@ -12,6 +12,12 @@ const maxPieceCharacters = 64
  */
 export class SecretRedactor {
   readonly #piecesByPrefix = new Map<string, Set<string>>()
+  readonly #publicTexts: ReadonlySet<string>
+
+  /** @param publicTexts these stay even if they were added as secrets; the set may grow later */
+  constructor(publicTexts: ReadonlySet<string> = new Set()) {
+    this.#publicTexts = publicTexts
+  }
 
   addSecret(secret: string): void {
     for (const piece of splitIntoPieces(secret)) {
@@ -53,7 +59,8 @@ export class SecretRedactor {
     if (!piecesWithPrefix) return 0
     const maxLength = Math.min(maxPieceCharacters, text.length - position)
     for (let length = maxLength; length >= minSecretCharacters; length--) {
-      if (piecesWithPrefix.has(text.slice(position, position + length))) return length
+      const candidate = text.slice(position, position + length)
+      if (piecesWithPrefix.has(candidate) && !this.#publicTexts.has(candidate)) return length
     }
     return 0
   }

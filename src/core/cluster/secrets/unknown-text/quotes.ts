@@ -11,15 +11,31 @@ import { isPlainPart, isPlainValue } from './plain-values.ts'
 /** Matches a word in quotes, and a number that is too long to be a count. */
 const likelyValuePattern = /(?<=["'])[^"'\\\s]+(?=\\?["'])|(?<![\w.:-])\d{4,}(?![\w-]|\.\d)/g
 
+/** A namespace has at most 63 characters. */
+const maxWordsInName = 32
+
 /** Hides the copies that messages and manifests have of the unknown text in some values. */
 export class UnknownTextQuotes {
   readonly #parts = new Set<string>()
   /** These could also be words of our own, so they are hidden only where they look like a value. */
   readonly #ambiguousParts = new Set<string>()
-  readonly #redactor = new SecretRedactor()
+  readonly #partsOfNames = new Set<string>()
+  readonly #redactor = new SecretRedactor(this.#partsOfNames)
 
-  constructor(allValues: readonly JsonObject[]) {
+  constructor(allValues: readonly JsonObject[], names: readonly string[] = []) {
     for (const values of allValues) this.addValues(values)
+    for (const name of names) this.keepNameReadable(name)
+  }
+
+  /** Values often repeat words of a release name, a namespace or a path, which the reader needs. */
+  keepNameReadable(name: string): void {
+    for (const segment of name.split(/[/\\]/)) {
+      const words = [...segment.matchAll(/[a-z\d]+/gi)]
+      for (const [position, first] of words.entries()) {
+        for (const last of words.slice(position, position + maxWordsInName))
+          this.#partsOfNames.add(segment.slice(first.index, last.index + last[0].length))
+      }
+    }
   }
 
   addValues(values: JsonObject): void {
@@ -35,17 +51,20 @@ export class UnknownTextQuotes {
     if (this.#parts.size === 0) return message
     return this.#redactor
       .redact(message)
-      .replaceAll(likelyValuePattern, (word) => (this.#ambiguousParts.has(word) ? secretPlaceholder : word))
+      .replaceAll(likelyValuePattern, (word) => (this.#isAmbiguous(word) ? secretPlaceholder : word))
   }
 
   /** The chart's own text stays, because it has no part of the values. */
   hideInObject(object: JsonObject): JsonObject {
     if (this.#parts.size === 0) return object
-    const overrule = (_name: string, text: string): true | undefined =>
-      !this.#ambiguousParts.has(text) || undefined
+    const overrule = (_name: string, text: string): true | undefined => !this.#isAmbiguous(text) || undefined
     return mapScalars(object, (text, name) =>
       this.#redactor.redact(hideInText(name, text, { hiddenParts: [], overrule })),
     )
+  }
+
+  #isAmbiguous(text: string): boolean {
+    return this.#ambiguousParts.has(text) && !this.#partsOfNames.has(text)
   }
 
   #add(part: string): void {
