@@ -58,6 +58,26 @@ test('unknown text does not return to another host, and the sender is told', () 
   expect(listUnrestoredPaths(moved, mine)).toHaveLength(2)
 })
 
+test('beside an added variable, unknown text returns to its own place, and a password does not', () => {
+  const add = (text: string) => text.replace('env:\n', 'env:\n      - { name: TZ, value: UTC }\n')
+  const answer = send(openFile(add(viewOf(send(mine).config).valuesYaml))).config
+  expect(fillSecretPlaceholdersInConfig(answer, mine).overrides).toEqual(
+    openFile(add(mine.text).replace('tangerine', 'REPLACE-ME')).overrides,
+  )
+  expect(listUnrestoredPaths(answer, mine)?.map((path) => path.at(-2))).toEqual(['2'])
+})
+
+test('unknown text returns beside an added key, but not to one of two equal placeholders', () => {
+  const write = (args: string, more = '') =>
+    openFile(
+      `plugins: {a: {args: [${args}]}}\ncontrolPlane: {service: {annotations: {id: Zk3vQ9xT7mWb${more}}}}\n`,
+    )
+  const answer = send(write('Hq4Wn8ZrT2mK, Bv7Lp2XcR9dS', ', team: oak')).config
+  expect(fillSecretPlaceholdersInConfig(answer, write('Bv7Lp2XcR9dS')).overrides).toEqual(
+    write('REPLACE-ME, REPLACE-ME', ', team: oak').overrides,
+  )
+})
+
 test('a hidden change has an unknown effect, until the link is back with its sender', () => {
   const running = (text: string): Config =>
     applyPatch(mine, { cluster: { previous: { chart: mine.chart, values: openFile(text).overrides } } })
