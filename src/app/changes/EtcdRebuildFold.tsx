@@ -7,6 +7,7 @@ import { listValueInstructions } from '../../repositories/edit/describe-edits.ts
 import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Prose } from '../../ui/Prose.tsx'
+import { PlaceholdersHint } from './PlaceholdersHint.tsx'
 import { buildPagePlanInput } from './plan-input.ts'
 import { PlanSteps } from './PlanSteps.tsx'
 import { downloadRebuildValues } from './upgrade-files.ts'
@@ -65,7 +66,14 @@ function RebuildSteps({ analysis, config, fileChange }: EtcdRebuildFoldProps): R
       steps={rebuild.steps}
       isFileFirst={false}
       hasOptionalDownload={false}
-      endingsByStepId={{ 'save-files': <p>{downloadButton}</p> }}
+      endingsByStepId={{
+        'save-files': (
+          <>
+            <p>{downloadButton}</p>
+            <PlaceholdersHint names={[valuesFileName]} />
+          </>
+        ),
+      }}
     />
   )
 }

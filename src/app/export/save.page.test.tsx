@@ -168,8 +168,13 @@ test('"Use placeholders" also covers the values of each upgrade', async () => {
     return JSON.stringify(await unzipped(await savedBy(() => user.click(button))))
   }
   expect(await saveZip()).toContain(password)
+  const { textContent } = screen.getByRole('region', { name: 'Intermediate versions' })
+  expect(textContent).not.toContain('Replace every')
   await user.click(screen.getByRole('radio', { name: 'Use placeholders' }))
   const files = await saveZip()
+  expect(screen.getByRole('region', { name: 'Intermediate versions' }).textContent).toMatch(
+    /Replace every REPLACE-ME in .*0\.29/,
+  )
   expect(files).not.toContain(password)
   expect(files).toMatch(/REPLACE-ME.*Zk3vQ9xT/)
 })
