@@ -3,7 +3,7 @@ import type { StorageClassSetting } from '../../../cluster/topology/volumes.ts'
 import { cloudDiskDrivers, hyperdiskBalanced, isDiskType } from '../../../chart/facts/disks.ts'
 import type { HostFacts, HostStorageClass } from '../../../cluster/host/host-facts.ts'
 import {
-  getGoogleDiskType,
+  getDiskType,
   findMissingCsiDriver,
   findIncompatibleMachines,
 } from '../../../cluster/needs/disks/fitting-class.ts'
@@ -124,7 +124,7 @@ export const hostStorageRules: readonly Rule[] = [
     requiredHostFacts: ['storageClasses', 'nodes'],
     stops: 'its-pod',
     title: 'The nodes cannot attach these disks',
-    why: 'Some machine types of Google Cloud, such as N4 and C4, support only Hyperdisk, which E2 and N2 do not support. The disk is created, but not attached.',
+    why: 'Some machine types of Google Cloud, such as N4 and C4, support only Hyperdisk, which E2 and N2 do not support. On Azure, sizes such as D4_v5 take no Premium SSD. The disk is created, but not attached.',
     docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/storage-overview'],
     check: (context) =>
       findIncompatibleClaims(context).map(({ machineTypes, claimClass }) => {
@@ -210,7 +210,7 @@ function findIncompatibleClaims(context: RuleContext): readonly IncompatibleClai
   for (const { hostClass, classSetting } of resolveEffectiveStorageClasses(context)) {
     const { host } = readFactsForClaim(context, classSetting)
     if (!host || !hostClass) continue
-    const { machines, affectsAllNodes } = findIncompatibleMachines(getGoogleDiskType(hostClass), host)
+    const { machines, affectsAllNodes } = findIncompatibleMachines(getDiskType(hostClass), host)
     if (machines.length > 0)
       claims.push({ claimClass: classSetting, machineTypes: machines, affectsAllNodes })
   }

@@ -1,10 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import {
-  azureMachineWithoutPremiumPattern,
-  cloudDiskDrivers,
-  guessDiskType,
-  hyperdiskBalanced,
-} from '../../../chart/facts/disks.ts'
+import { cloudDiskDrivers, guessDiskType, hyperdiskBalanced } from '../../../chart/facts/disks.ts'
 import { getPlatformFacts, type Platform } from '../../../chart/facts/platform.ts'
 import { classifyStorageClass, unsuitableStorageKinds } from '../../../chart/facts/storage-classes.ts'
 import type { HostFacts } from '../../host/host-facts.ts'
@@ -77,10 +72,7 @@ function chooseUsualName(cloud: Platform | null, host: StatedAndReadHostFacts['h
 
 /** Returns one machine type of the nodes that cannot attach a disk type. */
 function findMachineWithout(diskType: string, host: StatedAndReadHostFacts['host']): string | undefined {
-  if (!host) return undefined
-  if (diskType === 'Premium_LRS')
-    return listMachineTypes(host).find((machine) => azureMachineWithoutPremiumPattern.test(machine))
-  return findIncompatibleMachines(diskType, host).machines[0]
+  return host ? findIncompatibleMachines(diskType, host).machines[0] : undefined
 }
 
 /** Returns null unless the name usually stands for an SSD whose manifest we know. */

@@ -18,6 +18,12 @@ const premium = classOf('premium-rwo', 'pd-ssd')
 const balanced = { ...classOf('standard-rwo', 'pd-balanced'), isDefault: true }
 const own = classOf('own', 'hyperdisk-balanced')
 
+const azureClasses = [
+  classOf('managed-csi', 'StandardSSD_LRS'),
+  classOf('managed-csi-premium', 'Premium_ZRS'),
+].map((storageClass) => ({ ...storageClass, provisioner: 'disk.csi.azure.com' }))
+const azureNames = azureClasses.map((storageClass) => ({ ...storageClass, diskType: undefined }))
+
 test.each<[Platform, string | null, HostFacts | null, string | null]>([
   ['gke', null, null, 'dynamic-rwo'],
   ['gke', '1.35', null, 'dynamic-rwo'],
@@ -31,6 +37,11 @@ test.each<[Platform, string | null, HostFacts | null, string | null]>([
   ['gke', '1.36', hostWith('n2-standard-4', own, balanced, premium), 'premium-rwo'],
   ['gke', '1.34', hostWith('n4-standard-4', premium, own), 'own'],
   ['gke', '1.34', hostWith('c4-standard-4', premium), 'hyperdisk-balanced'],
+  ['aks', null, hostWith('Standard_D4s_v3', ...azureClasses), 'managed-csi-premium'],
+  ['aks', null, hostWith('Standard_D4_v3', ...azureClasses), 'managed-csi'],
+  ['aks', null, hostWith('Standard_D4_v3', ...azureNames), 'managed-csi'],
+  ['aks', null, hostWith('Standard_D4_v3'), 'managed-csi'],
+  ['aks', null, { ...hostWith('Standard_D4_v3'), storageClasses: null }, 'managed-csi'],
   ['eks', null, null, 'gp3'],
   ['k3s', null, null, null],
 ])('a starting point on %s %s gets a class that fits (%#)', (platform, kubeVersion, host, name) => {

@@ -1,6 +1,7 @@
 import { listKnownObjects } from '../../topology/resources/known-objects.ts'
 import type { StatedClusterFacts } from '../../../config.ts'
 import {
+  azureMachineWithoutPremiumPattern,
   cloudDiskDrivers,
   googleMachineTypePatterns,
   hyperdiskBalanced,
@@ -104,7 +105,10 @@ function guessFastClass({ host, cluster }: StatedAndReadHostFacts): string | nul
   const { fastStorageClass = null } = getPlatformFacts(platform)
   if (fastStorageClass === null) return null
   const needsNewerKubernetes = findUnmetKubeVersionForClass(fastStorageClass, platform, kubeVersion) !== null
-  if (!needsNewerKubernetes) return fastStorageClass
+  if (!needsNewerKubernetes) {
+    const diskType = guessDiskType(fastStorageClass, platform) ?? ''
+    return host && findIncompatibleMachines(diskType, host).machines.length > 0 ? null : fastStorageClass
+  }
   // Only GKE has a fast class that older versions lack. The substitute is `premium-rwo`, but some machine
   // types cannot attach its disks.
   const premiumDiskType = 'pd-ssd'
@@ -169,7 +173,7 @@ export function hasUsableDefaultClass({ cluster, host }: StatedAndReadHostFacts)
 /** Checks whether the host cluster can create the volumes of a class, and attach them to all its nodes. */
 export function isStorageClassUsable(storageClass: HostStorageClass, host: HostFacts): boolean {
   if (findMissingCsiDriver(storageClass, host) !== null) return false
-  return findIncompatibleMachines(getGoogleDiskType(storageClass), host).machines.length === 0
+  return findIncompatibleMachines(getDiskType(storageClass), host).machines.length === 0
 }
 
 /**
@@ -221,10 +225,7 @@ export function detectEbsDriver(
   return isAutoMode ? ebsAutoMode : null
 }
 
-/**
- * Finds the machine types that cannot attach a Google Cloud disk type, among the nodes that may run the pods
- * of vCluster.
- */
+/** Finds the machine types that cannot attach a disk type, among the nodes that may run vCluster's pods. */
 export function findIncompatibleMachines(diskType: string, host: HostFacts): IncompatibleMachines {
   const machineTypes = listMachineTypes(host)
   const certainlyCannotAttach = (machineType: string): boolean =>
@@ -249,12 +250,22 @@ export function listMachineTypes({ nodes }: HostFacts): readonly string[] {
 
 function isCertainlyIncompatible(machineType: string, diskType: string): boolean {
   if (isPersistentDiskType(diskType)) return googleMachineTypePatterns.noPersistentDisk.test(machineType)
+  if (isAzurePremiumType(diskType)) return azureMachineWithoutPremiumPattern.test(machineType)
   return diskType === hyperdiskBalanced && googleMachineTypePatterns.noHyperdisk.test(machineType)
 }
 
 /** Checks for a type of Google's Persistent Disk, such as `pd-ssd`, as opposed to Hyperdisk. */
 function isPersistentDiskType(diskType: string): boolean {
   return diskType.startsWith('pd-')
+}
+
+const isAzurePremiumType = (diskType: string): boolean => /^Premium(?:V2)?_/i.test(diskType)
+
+/** Returns the disk type of a class of Azure or Google Cloud. It is empty if unknown. */
+export function getDiskType(storageClass: HostStorageClass): string {
+  if (getCsiDriver(storageClass) !== cloudDiskDrivers.azure) return getGoogleDiskType(storageClass)
+  const { name, diskType = guessDiskType(name, 'aks') } = storageClass
+  return diskType ?? ''
 }
 
 /**
