@@ -67,3 +67,11 @@ test('unknown text and the reasons for accepted findings stay out', () => {
   expect(markdown).toContain('name: PIN')
   expect(markdown).not.toMatch(/4821|Zk3v|pelican/)
 })
+
+test('the name stays readable if unknown text repeats it', () => {
+  const values = { controlPlane: { statefulSet: { env: [{ name: 'ENV', value: 'team-search-prod' }] } } }
+  const answers = [rowOf('Name', 'team-search-prod in the namespace oak')]
+  const format = (names: string[]) => formatSummaryMarkdown(summaryWith({ answers, values, names }))
+  expect(format(['team-search-prod', 'oak'])).toContain('team-search-prod in the namespace oak')
+  expect(format(['oak'])).toContain('REPLACE-ME in the namespace oak')
+})

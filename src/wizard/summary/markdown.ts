@@ -6,8 +6,8 @@ import { escapeMarkdownText, formatCodeBlock } from '../../core/text/markdown.ts
 // Formats the summary of a config as Markdown, for a ticket or a pull request.
 
 /** Returns a function that hides the unknown text in a row of the summary. */
-export function createRowHider({ values }: ConfigSummary): (row: SummaryRow) => SummaryRow {
-  const { hideInMessage } = new UnknownTextQuotes([values])
+export function createRowHider({ values, names }: ConfigSummary): (row: SummaryRow) => SummaryRow {
+  const { hideInMessage } = new UnknownTextQuotes([values], names)
   return (row) => {
     // A block or a quoted text is read as YAML only below a key.
     const key = /^[|>"']/.test(row.valueText) ? 'value: ' : ''

@@ -13,6 +13,7 @@ export const rowOf = (id: string, words: string, rest: Partial<SummaryRow> = {})
 export const summaryWith = (parts: Partial<ConfigSummary>): ConfigSummary => ({
   title: 'shop',
   clusterCount: 1,
+  names: [],
   answers: [],
   unexplainedSettings: [],
   values: {},
