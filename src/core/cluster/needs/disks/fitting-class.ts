@@ -105,15 +105,10 @@ function guessFastClass({ host, cluster }: StatedAndReadHostFacts): string | nul
   const { fastStorageClass = null } = getPlatformFacts(platform)
   if (fastStorageClass === null) return null
   const needsNewerKubernetes = findUnmetKubeVersionForClass(fastStorageClass, platform, kubeVersion) !== null
-  if (!needsNewerKubernetes) {
-    const diskType = guessDiskType(fastStorageClass, platform) ?? ''
-    return host && findIncompatibleMachines(diskType, host).machines.length > 0 ? null : fastStorageClass
-  }
-  // Only GKE has a fast class that older versions lack. The substitute is `premium-rwo`, but some machine
-  // types cannot attach its disks.
-  const premiumDiskType = 'pd-ssd'
-  const incompatibleMachines = host ? findIncompatibleMachines(premiumDiskType, host).machines : []
-  return incompatibleMachines.length > 0 ? null : gkePremiumClassName
+  // Only GKE has a fast class that older versions lack.
+  const className = needsNewerKubernetes ? gkePremiumClassName : fastStorageClass
+  const diskType = (needsNewerKubernetes ? 'pd-ssd' : guessDiskType(className, platform)) ?? ''
+  return host && findIncompatibleMachines(diskType, host).machines.length > 0 ? null : className
 }
 
 /** Rates a class for a database. The score is 0 if its kind of storage is unsuitable. */
