@@ -12,6 +12,7 @@ import {
   type InstallerDetails,
   type ClusterPurpose,
   type Release,
+  isNewInstallation,
 } from '../../config.ts'
 import { parseDnsLabel } from '../../text/formats/names.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
@@ -219,8 +220,7 @@ export const hasMoreInputs = ({
  * others get Helm.
  */
 function assumeInstallerId({ cluster, release }: InstallationConfig): InstallerId {
-  const isNewInstallation = cluster.previous === null && !release.isUpgrade
   // Here, `platform` is the type of the host cluster. kind runs Kubernetes in local containers.
   const isLocalHostCluster = cluster.platform === 'kind'
-  return isNewInstallation && isLocalHostCluster ? 'vcluster' : defaultInstallerId
+  return isNewInstallation({ cluster, release }) && isLocalHostCluster ? 'vcluster' : defaultInstallerId
 }

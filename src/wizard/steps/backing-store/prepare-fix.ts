@@ -5,6 +5,7 @@ import {
   type Store,
   type ConfigPatch,
   type Config,
+  isNewInstallation,
 } from '../../../core/index.ts'
 import { findNodeShortage } from '../../../core/cluster/failures/index.ts'
 import { type ActionEnvironment, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
@@ -49,7 +50,7 @@ export function answerQuestionsImpliedByFix(
   // The patch may also change the chart version. That change is left out, so that both topologies are for the
   // same version.
   const topologyAfterFix = readTopology(applyPatch(config, { ...patch, chart: config.chart }), environment)
-  const isNewCluster = config.cluster.previous === null && !config.release.isUpgrade
+  const isNewCluster = isNewInstallation(config)
   if (!isNewCluster || topologyAfterFix.enabledStores.length > 1)
     return { answeredConfig: config, remainingPatch: patch }
   if (topologyBeforeFix.enabledStores.length > 1)

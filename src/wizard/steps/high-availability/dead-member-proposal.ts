@@ -1,4 +1,10 @@
-import { applyPatch, type Config, isSameJson, type JsonObject } from '../../../core/index.ts'
+import {
+  applyPatch,
+  type Config,
+  isNewInstallation,
+  isSameJson,
+  type JsonObject,
+} from '../../../core/index.ts'
 import { listSavedAnswers, readNote, withNote } from '../../actions/saved-answers.ts'
 import { countComponentReplicas } from '../../form/pod-components.ts'
 import { isHostTooOldForKeepalive } from '../start/known-facts.ts'
@@ -24,8 +30,6 @@ interface ActionTraits {
   readonly returnsToSavedAnswer: boolean
 }
 
-const isRunning = ({ cluster, release }: Config): boolean => cluster.previous !== null || release.isUpgrade
-
 const wasClicked = (config: Config): boolean => listSavedAnswers(config, deadMemberQuestionId).length > 0
 
 export function isDeadMemberProposal(config: Config, returnsToSavedAnswer = false): boolean {
@@ -41,7 +45,7 @@ export const endDeadMemberProposal = (config: Config): Config =>
   withNote(config, 'dead-member', { isProposal: false })
 
 const canAddValues = (config: Config): boolean =>
-  !isRunning(config) && !isHostTooOldForKeepalive(config) && !hasOwnLeaseOrKeepalive(config.overrides)
+  isNewInstallation(config) && !isHostTooOldForKeepalive(config) && !hasOwnLeaseOrKeepalive(config.overrides)
 
 /** Checks whether a starting point with several members has the switch on for this work. */
 export const wantsDeadMemberValues = (config: Config): boolean =>
@@ -56,7 +60,7 @@ export function followDeadMemberProposal(before: Config, after: Config, action: 
   const isProposed = startsAnew
     ? !wasClicked(after)
     : isDeadMemberProposal(before, action.returnsToSavedAnswer)
-  const mayAct = isProposed && !action.isLiteral && !isRunning(after)
+  const mayAct = isProposed && !action.isLiteral && isNewInstallation(after)
   const config = mayAct ? applyPatch(after, { overrides: proposeValues(before, after) }) : after
 
   const isTooOld = isHostTooOldForKeepalive(after)

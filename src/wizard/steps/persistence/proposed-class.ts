@@ -1,4 +1,4 @@
-import type { Config } from '../../../core/index.ts'
+import { type Config, isNewInstallation } from '../../../core/index.ts'
 import { classPaths, keepDecidedValues, recordDecisions } from '../../actions/decisions.ts'
 import { readLastKnownFacts } from '../start/known-facts.ts'
 import { patchAndRegeneratePreset } from '../start/regenerate-preset.ts'
@@ -15,8 +15,7 @@ export function adaptProposedClass(before: Config, after: Config): Config {
   const isRenamed =
     before.release.name !== after.release.name || before.release.namespace !== after.release.namespace
   if (isRenamed) return keepDecidedValues(recordDecisions(before, classPaths), after, classPaths)
-  const isRunning = after.cluster.previous !== null || after.release.isUpgrade
-  if (isRunning || haveSameProposal(before, after)) return after
+  if (!isNewInstallation(after) || haveSameProposal(before, after)) return after
   return keepDecidedValues(after, patchAndRegeneratePreset(after))
 }
 

@@ -7,6 +7,7 @@ import {
   judgeStoreDisk,
   describeClassToCreate,
   offersClassManifest,
+  isNewInstallation,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildSetOrUnsetEdit, hasEtcdPods, sinceVersion, getDottedValue } from '../../form/conditions.ts'
@@ -78,7 +79,7 @@ const defineClaimRow = (persistencePath: string, when: ConfigCondition): FormRow
 
 /** A running virtual cluster has its class. For a new volume there, Apply offers the commands. */
 function describeMissingClass({ config, view }: DescribedState, persistencePath: string): string | null {
-  if (config.cluster.previous || config.release.isUpgrade) return null
+  if (!isNewInstallation(config)) return null
   const className = getDottedValue(view.effectiveValues, `${persistencePath}.volumeClaim.storageClass`)
   const check = view.manualHostChecks
     ?.filter(offersClassManifest)
