@@ -4,7 +4,7 @@ Usage: vcluster-wizard diagnose [FILE] [options]
        kubectl describe pod POD | vcluster-wizard diagnose -f vcluster.yaml
 
 FILE contains what you see: pods, events, log lines, or errors of Helm, Argo CD, Flux, vcluster or kubectl. Without it,
-standard input is read. The text is not stored, and secrets in it are not printed.`,options:{...n.t,...r.x,output:r.h([`text`,`json`])},details:`There are three answers: a known cause with steps, "Healthy" with what proves it, or not known, with one more command to run
+standard input is read. The text is not stored, and secrets in it are not printed.`,options:{...n.t,...r.b,output:r.m([`text`,`json`])},details:`There are three answers: a known cause with steps, "Healthy" with what proves it, or not known, with one more command to run
 and no steps. Commands that change something are printed only if the text shows whose cluster it is. They are marked, and follow
 the command that confirms the cause. NAME, NAMESPACE and other words in capitals stand for what the text does not say.
 

@@ -15,5 +15,5 @@ A line of a batch is {"id", "cluster": {"nodes": [[NAME, ZONE]], "kube": MINOR},
 drain, upgrade, nodes, removed, disks, store and host; pods are called cp-0, etcd-0 and dns-0. The answer is {"id", "api",
 "sync", "dns", "workloads", "statefulWorkloads", "pending", "back", "refused", "outlives"}, or {"id", "error"}.
 
-Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`,allowPositionals:!0,run:async(i,d,f)=>{let p=s.t(`whatif`,i,f);if(p.batch)return await e.T(d,`whatif`),l;if(p.printConfig){let e=p.file?.[0],t=await r.h(d,p,e);return await o.n(d,`whatif`,p,t),l}let m=await t.t(p,d);return m.ok?(p.output===`json`?await d.out(`${n.i(m.report,c)}
+Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`,allowPositionals:!0,run:async(i,d,f)=>{let p=s.t(`whatif`,i,f);if(p.batch)return await e.w(d,`whatif`),l;if(p.printConfig){let e=p.file?.[0],t=await r.h(d,p,e);return await o.n(d,`whatif`,p,t),l}let m=await t.t(p,d);return m.ok?(p.output===`json`?await d.out(`${n.i(m.report,c)}
 `):await d.out(a.t(m)),l):u}});exports.whatifCommand=d;
