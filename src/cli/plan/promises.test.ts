@@ -60,3 +60,36 @@ test('an Application whose parameters stay is still rewritten', async () => {
   expect(out).toContain('--values=0.32 > application-0.32.yaml')
   expect(out).not.toContain('by hand')
 })
+
+test('a parameter that returns to its default is to be removed', async () => {
+  const withEncoding = (value: string) =>
+    application(`      parameters: [{name: logging.encoding, value: ${value}}]\n`)
+  const files = { 'a.yaml': withEncoding('json'), 'b.yaml': withEncoding('console') }
+  const { err } = await tryRun('plan --from a.yaml --to b.yaml --values=0.31'.split(' '), files)
+  expect(err).toContain('by hand: remove logging.encoding.')
+})
+
+test.each([
+  { distro: 'k8s', file: '/data/state.db?_busy_timeout=90000', code: 0 },
+  { distro: 'k8s', file: '/data/other.db', code: 1 },
+  { distro: 'k3s', file: '/data/state.db', code: 1 },
+])('naming $file as the SQLite file of $distro exits with $code', async ({ distro, file, code }) => {
+  const withStore = (store: string) =>
+    `controlPlane: {distro: {${distro}: {enabled: true}}, backingStore: {database: {embedded: {${store}}}}}`
+  const files = {
+    'a.yaml': withStore('enabled: true'),
+    'b.yaml': withStore(`enabled: true, dataSource: "sqlite://${file}"`),
+  }
+  const result = await tryRun('plan --from a.yaml --to b.yaml --from-chart 0.31.3'.split(' '), files)
+  expect([result.code, result.out.includes('store address changes')]).toEqual([code, code === 1])
+})
+
+test.each([
+  ['0.37.1', true],
+  ['0.37.6', true],
+  ['0.37.7', false],
+])('a plan from %s with an own Role names leases: %s', async (version, namesLeases) => {
+  const line = `plan --from v.yaml --to v.yaml --from-chart ${version} --chart 0.38`
+  const { out } = await tryRun(line.split(' '), { 'v.yaml': 'rbac: {role: {enabled: false}}' })
+  expect(out.includes('leases.coordination.k8s.io')).toBe(namesLeases)
+})

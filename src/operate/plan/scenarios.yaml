@@ -355,7 +355,8 @@ a version that rejects the running values is not reached:
 a release before 0.20 is converted first, and no restore leads back to it:
   from: ['0.20']
   to: ['0.20']
-  input: {hasLegacyValuesFormat: true, migrationMessages: [a is now b]}
+  legacyChart: {version: null}
+  input: {migrationMessages: [a is now b]}
   steps:
     change-file: values.yaml has them migrated
     check: chart 0.19 or earlier
