@@ -112,6 +112,8 @@ test.each(['runAsUser', 'fsGroup'])('a job with its own %s keeps it on OpenShift
 test.each([
   ['', 'AWS'],
   ['http://minio', 'Other'],
+  ['https://storage.googleapis.com/', 'GCS'],
+  ['https://storage.googleapis.com.corp.example', 'Other'],
 ])('rclone is told that the server %j is of the provider %s', (endpoint, provider) => {
   expect(
     buildBackupJobManifest({ ...empty, endpoint, region: 'eu' }).match(/RCLONE_S3_(?:END|REG|PRO)[^}]*/g),

@@ -23,6 +23,7 @@ export const ruleIds = [
   'backup-job-broken',
   'backup-job-untagged',
   'backup-login-missing',
+  'backup-provider-wrong',
   'basic-sync-off',
   'binaries-volume',
   'central-admission',

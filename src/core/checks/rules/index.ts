@@ -11,7 +11,7 @@ import { certificateRules } from './access/certificate.ts'
 import { claimSizeRules } from './persistence/claims.ts'
 import { cloudDiskRules } from './persistence/cloud-disks.ts'
 import { alertsOutdatedRule, alertsWithoutCertificatesRule } from './high-availability/alerts.ts'
-import { backupJobBrokenRule, backupJobUntaggedRule } from './persistence/backup-job.ts'
+import { backupJobBrokenRule, backupJobUntaggedRule, backupProviderRule } from './persistence/backup-job.ts'
 import { backupLoginRule } from './persistence/backup-login.ts'
 import { cloudEgressRules } from './isolation/cloud-egress.ts'
 import { componentFlagRules } from './distro/component-flags.ts'
@@ -244,6 +244,7 @@ export const rules: readonly Rule[] = [
   ...unreachableRules,
   backupJobBrokenRule,
   backupJobUntaggedRule,
+  backupProviderRule,
   backupLoginRule,
   alertsOutdatedRule,
   alertsWithoutCertificatesRule,
