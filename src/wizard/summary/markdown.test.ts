@@ -75,3 +75,24 @@ test('the name stays readable if unknown text repeats it', () => {
   expect(format(['team-search-prod', 'oak'])).toContain('team-search-prod in the namespace oak')
   expect(format(['oak'])).toContain('REPLACE-ME in the namespace oak')
 })
+
+test('the titles of errors and warnings come first, escaped and counted', () => {
+  const findings = [
+    { severity: 'warning', title: 'No memory limit' },
+    { severity: 'info', title: 'A note' },
+    { severity: 'error', title: 'Ask @platform for *any* class' },
+    { severity: 'warning', title: 'No memory limit' },
+  ] as const
+  const answers = [rowOf('Store', 'etcd', { stepId: 'backing-store' })]
+  expect(formatSummaryMarkdown(summaryWith({ answers }), [], findings)).toContain(`## shop
+
+### Errors
+
+- Ask <code>@</code>platform for \\*any\\* class
+
+### Warnings
+
+- No memory limit (2)
+
+### Control plane`)
+})
