@@ -124,3 +124,25 @@ test('a stricter rule asks first, and optional upgrades have their own download'
   await page.getByText('Optional, afterwards').click()
   expect((await downloadBy(page, /^Download the optional upgrades/)).name).toMatch(/optional-files\.zip$/)
 })
+
+test('a typed default changes one line of a HelmRelease, and keeps its comment', async ({ wizard, page }) => {
+  const file = `${pinnedRelease.split('      distro')[0]}      statefulSet:
+        resources:
+          limits:
+            memory: 2Gi  # raised in March
+`.replace('0.35.3', '0.36.1')
+  await wizard.open('open')
+  await page
+    .getByLabel('Choose files')
+    .setInputFiles({ name: 'maple.yaml', mimeType: '', buffer: Buffer.from(file) })
+  await expect(wizard.heading).toHaveText('Changes to "maple"')
+  await wizard.step('High availability')
+  const path = 'controlPlane.statefulSet.resources.limits.memory'
+  await wizard.reveal(path)
+  await wizard.input(path).clear()
+  await wizard.input(path).pressSequentially('4Gi')
+  await wizard.input(path).blur()
+  await expect(wizard.input(path)).toHaveValue('4Gi')
+  await wizard.step('Apply')
+  expect((await downloadBy(page, /^Download maple.yaml/)).buffer.toString()).toBe(file.replace('2Gi', '4Gi'))
+})

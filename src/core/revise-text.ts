@@ -1,6 +1,7 @@
 import { applyEditToValues } from './apply.ts'
-import type { Config, ConfigPatch } from './config.ts'
+import type { Config, ConfigPatch, Edit } from './config.ts'
 import { asMap, setOwnProperty, type JsonObject, isObject, type Json } from './text/json.ts'
+import { memoizePerObject } from './text/memoize-per-object.ts'
 import { minimiseOverrides } from './text/values/coalesce.ts'
 import { patchValuesText } from './text/values/patch/patch-text.ts'
 import { parseValuesDocumentCached } from './text/values/read-document.ts'
@@ -132,6 +133,22 @@ function reviseNestedMap(
 function isEmpty(map: JsonObject): boolean {
   return Object.keys(map).length === 0
 }
+
+const isTextOrNumber = (value: Json | undefined): boolean =>
+  typeof value === 'number' || (typeof value === 'string' && value !== '')
+
+/**
+ * Lists the texts and numbers of the overrides that take the place of another one in the user's own text.
+ * They stay there even as the default, so that a change touches one line and keeps its comment.
+ */
+export const listReplacedOwnValues = memoizePerObject(
+  ({ text, start, overrides }: Config): readonly Edit[] => {
+    if (text === start.text) return []
+    return diffValues(parseValuesDocumentCached(text)?.values ?? {}, overrides)
+      .filter(({ before, after }) => isTextOrNumber(before) && isTextOrNumber(after))
+      .map(toSetOrUnsetEdit)
+  },
+)
 
 /**
  * Builds the change of the config after the user has typed in the editor.
