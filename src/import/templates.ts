@@ -101,8 +101,7 @@ export function convertTemplateToYaml(text: string): string {
       yamlLines.push(line)
     } else {
       blockScalarHeaderIndent = blockScalarHeaderPattern.test(line) ? indent : null
-      const startsWithGoTag = line.startsWith('{{', indent)
-      isInMultilineTag = startsWithGoTag && !line.includes('}}')
+      isInMultilineTag = opensMultilineTag(line.slice(indent))
       yamlLines.push(isInMultilineTag ? commentOutLine(line, indent) : convertLine(line, indent))
     }
   }
@@ -121,9 +120,17 @@ function convertLine(line: string, indent: number): string {
   if (!hasTag(line)) return line
   // The carriage return of a Windows line end is not part of the value.
   if (line.endsWith('\r')) return `${convertLine(line.trimEnd(), indent)}\r`
-  const hasOnlyTags = line.replaceAll(tagPattern, '').trim() === ''
-  return hasOnlyTags ? commentOutLine(line, indent) : quoteKeyAndValue(removeOuterControlTags(line, indent))
+  return hasOnlyTags(line)
+    ? commentOutLine(line, indent)
+    : quoteKeyAndValue(removeOuterControlTags(line, indent))
 }
+
+/** Checks whether `convertTemplateToYaml` comments out a line. The line has no indentation. */
+export const isTagLine = (line: string): boolean => hasOnlyTags(line) || opensMultilineTag(line)
+
+const hasOnlyTags = (line: string): boolean => line.replaceAll(tagPattern, '').trim() === ''
+
+const opensMultilineTag = (line: string): boolean => line.startsWith('{{') && !line.includes('}}')
 
 function hasTag(text: string): boolean {
   return text.search(tagPattern) >= 0
