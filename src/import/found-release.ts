@@ -36,7 +36,7 @@ export interface FoundRelease {
   readonly valuesText: string | null
   /** Where the values are in the imported text. Null if they are not written there as YAML. */
   readonly valuesOrigin: TextOrigin | null
-  /** Finds the values that are written in another language than YAML. */
+  /** Finds the values outside `valuesOrigin`: in another language than YAML, or in a ConfigMap. */
   readonly locateNonYamlValue?: Locator
   /**
    * Whether the whole text is a values file for Helm, and not part of a script or a template of another tool.

@@ -2,6 +2,8 @@
 
 export { importMergedValues, importText } from './import-text.ts'
 export { buildFluxPostRendererNote } from './objects/flux.ts'
+export { getCommentedText } from './commented-text.ts'
+export { extractNestedText } from './embedded-text.ts'
 export type { LineSpan } from './found-release.ts'
 export { type Installation, findInstallationsInFile } from './installations.ts'
 export { createImportedValuesLocator } from './locate-values.ts'

@@ -225,6 +225,11 @@ export interface ImportedRelease {
    */
   readonly valuesFileText: string | null
   /**
+   * Of values that were merged from a repository, the part that the wizard wrote, with its comments. Other
+   * files may add to it, or override it.
+   */
+  readonly downloadedValuesText?: string | undefined
+  /**
    * The whole content of the imported file, if it is a HelmRelease, an Application or a Terraform file.
    * Otherwise null. The content is kept so that changed values can be written back into it.
    */
