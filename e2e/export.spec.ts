@@ -16,7 +16,7 @@ test('the browser saves each download, and the last step is accessible in all th
   const download = await downloading
   expect(download.suggestedFilename()).toBe('my-vcluster.zip')
   const files = unzipSync(readFileSync(await download.path()))
-  expect(strFromU8(files['README.md'] ?? new Uint8Array())).toContain('/#')
+  expect(strFromU8(files['README.md'] ?? new Uint8Array())).toContain('# Virtual cluster')
 
   for (const tool of ['Helm', 'Flux']) {
     await page.getByRole('radio', { name: tool }).check()
