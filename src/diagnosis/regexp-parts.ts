@@ -25,6 +25,11 @@ export function combineAlternatives(alternatives: readonly RegExp[], flags = '')
   return new RegExp(alternatives.map(({ source }) => source).join('|'), flags)
 }
 
+/** Returns a pattern that matches a whole text if `pattern` matches nowhere in it. */
+export function negatePattern(pattern: RegExp): RegExp {
+  return new RegExp(`^(?![^]*?(?:${pattern.source}))`)
+}
+
 /**
  * Splits the source of a regular expression at each `|` outside of groups: `a(b|c)|d` gives `a(b|c)` and `d`.
  */

@@ -1,5 +1,5 @@
 import type { ParsedOutput } from '../evidence/evidence.ts'
-import { isFailureLine, isFatalLine } from '../evidence/failure-patterns.ts'
+import { canBeHarmless, isFailureLine, isFatalLine } from '../evidence/failure-patterns.ts'
 import { isEarlierErrorToIgnore } from './match-persistence.ts'
 import type { SymptomMatch } from './match-collector.ts'
 
@@ -103,7 +103,7 @@ function createUnexplainedFailureTest(
     if (explainedLineIndexes.has(lineIndex) || line.length < minLineLength) return false
     if (!reportsFailure(line, lineIndex, evidence) || isSectionTitle(lineIndex, evidence)) return false
     if (isEarlierErrorToIgnore(lineIndex, symptomMatches, evidence)) return false
-    return !harmlessPatterns.some((pattern) => pattern.test(line))
+    return !harmlessPatterns.some((pattern) => pattern.test(line)) || !canBeHarmless(line)
   }
 }
 

@@ -1,4 +1,5 @@
 import type { ParsedOutput } from '../evidence/evidence.ts'
+import { canBeHarmless } from '../evidence/failure-patterns.ts'
 import { identifyLogSource } from '../evidence/log-sources.ts'
 import type { LogSource, Symptom } from '../symptoms/symptom.ts'
 
@@ -44,8 +45,12 @@ export class MatchCollector {
     return this.#matchesBySymptomId.has(id)
   }
 
-  /** Records a matching line, unless the program that wrote it never reports this symptom. */
+  /**
+   * Records a matching line, unless the program that wrote it never reports this symptom, or has ended with a
+   * message that is otherwise harmless.
+   */
   addLine(symptom: Symptom, lineIndex: number, matchedText: string): void {
+    if (symptom.rankedAs === 'harmless' && !canBeHarmless(this.#output.messageLines[lineIndex] ?? '')) return
     const logSource = findAcceptedLogSource(symptom, lineIndex, this.#output)
     if (logSource === null) return
     const match = this.#matchesBySymptomId.get(symptom.id) ?? createEmptyMatch(symptom)

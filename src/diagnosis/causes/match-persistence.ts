@@ -1,4 +1,5 @@
 import type { ParsedOutput } from '../evidence/evidence.ts'
+import { canBeHarmless } from '../evidence/failure-patterns.ts'
 import { symptoms } from '../symptoms/index.ts'
 import type { SymptomMatch } from './match-collector.ts'
 import { getSymptomById } from './symptom-lookup.ts'
@@ -88,7 +89,7 @@ export function keepRelevantMatches(
     if (match.symptom.id === 'account-cannot-create' && deniedSyncLineIndices.has(lineIndex)) return false
     if (isEarlierErrorToIgnore(lineIndex, matches, output)) return false
     const line = lines[lineIndex] ?? ''
-    return !alwaysHarmlessPatterns.some((pattern) => pattern.test(line))
+    return !alwaysHarmlessPatterns.some((pattern) => pattern.test(line)) || !canBeHarmless(line)
   }
 
   const relevantMatches: SymptomMatch[] = []

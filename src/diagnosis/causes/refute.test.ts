@@ -79,7 +79,9 @@ function filesFor({
 /** The symptom with a text that shows one of its causes. */
 function shownBy(symptom: Symptom, index: number): ProblemDetails {
   const causes = (symptom.causes ?? []).map((cause, at) =>
-    at === index && cause.supportingPatterns ? { ...cause, supportingPatterns: [/^shown$/] } : cause,
+    at === index && cause.supportingPatterns
+      ? { ...cause, supportingPatterns: [/^shown$/], excludingPatterns: [] }
+      : cause,
   )
   const subject = {
     kind: '',

@@ -6,7 +6,8 @@ const release = { name: 'shop', namespace: 'team' }
 const diagnose = (text: string, more: Partial<DiagnosisInput> = {}): string =>
   JSON.stringify(diagnoseInput({ text, values: {}, release, ...more }, referenceData))
 
-const conflict = 'Error: UPGRADE FAILED: Apply failed with 1 conflict: conflict with "vcluster" using apps/v1'
+const conflict =
+  'Error: UPGRADE FAILED: cannot patch "shop" with kind StatefulSet: StatefulSet.apps "shop" is invalid: spec: Forbidden: updates to statefulset spec for fields other than \'replicas\' are forbidden'
 const locked = 'Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress'
 const formatHistory = (chart: string): string =>
   `REVISION\tUPDATED\tSTATUS\tCHART\tAPP VERSION\tDESCRIPTION\n2\tMon Dec 14 09:10:00 2026\tpending-upgrade\t${chart}\t0.36.1\tPreparing upgrade`

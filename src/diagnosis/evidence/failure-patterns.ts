@@ -9,9 +9,13 @@ const fatalPattern = combineAlternatives(
     /"?level"?[=:] ?"?(?:fatal|panic)/, // `level=fatal` and `"level":"fatal"`
     /^F\d{4} /, // klog, the logger of Kubernetes: `F1222 09:00:00 …`
     /\bpanic:/, // a crash of a Go program
+    /\bERROR\b.{1,80}\bcmd\/root\.go:\d/, // the last line of vCluster's control plane before it exits
   ],
   'i',
 )
+
+/** Matches the error with which a command such as Helm or kubectl gives up. */
+const failedCommandPattern = /^(?:[Ee]rror: |Error from server \(Conflict\))/
 
 /** Words that report a failure if they stand alone. */
 const failureWordPattern = combineAlternatives([
@@ -73,6 +77,11 @@ const misreadDigitsPattern = combineAlternatives(
 /** Checks whether a line reports an error after which the program ends. */
 export function isFatalLine(line: string): boolean {
   return fatalPattern.test(line)
+}
+
+/** Many messages are harmless because the program goes on. They are not if it ends with them. */
+export function canBeHarmless(line: string): boolean {
+  return !isFatalLine(line) && !failedCommandPattern.test(line)
 }
 
 /** Checks whether a line reports a failure of any kind, known or not. */

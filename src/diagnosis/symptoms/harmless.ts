@@ -106,11 +106,14 @@ export const harmlessSymptoms: readonly Symptom[] = [
     patterns: [/previous terminated container "[^"]+" in pod "[^"]+" not found/],
     meaning: 'The node has no log of an earlier run of this container.',
   },
-  // Source: Go net/http.
+  // Source: Go net/http; observed when running etcd 3.4.
   {
     id: 'harmless-tls-eof',
     rankedAs: 'harmless',
-    patterns: [/TLS handshake error from \S+: (?:EOF|read tcp)/],
+    patterns: [
+      /TLS handshake error from \S+: (?:EOF|read tcp)/,
+      /rejected connection.*["(](?:EOF[")]|read tcp \S+ read: connection reset by peer)/,
+    ],
     meaning: 'A client or health check closed its connection early.',
   },
 ]

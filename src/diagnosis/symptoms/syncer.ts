@@ -420,6 +420,22 @@ export const syncerSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: vcluster pull request 3993.
+  {
+    id: 'crd-update-conflict',
+    rankedAs: 'startup-failure',
+    patterns: [/update crd in virtual cluster: Operation cannot be fulfilled/],
+    meaning: 'The control plane exits at its start, because another writer changed a CRD at the same time.',
+    causes: [
+      {
+        title: 'A bug before 0.34.4: several replicas update the same CRD',
+        fixedInVersions: ['0.34.4', '0.35.0'],
+        checkCommand: 'kubectl get pods --selector=app=vcluster,release=$VC --namespace=$NS',
+        outputIfConfirmed: 'There are several replicas, and RESTARTS is above 0.',
+        steps: [{ text: 'Upgrade to 0.34.4 or later.' }],
+      },
+    ],
+  },
   // Source: pkg/util/translate.
   {
     id: 'crd-not-ready',

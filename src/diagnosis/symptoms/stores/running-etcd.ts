@@ -42,6 +42,9 @@ const badCertificatePattern = new RegExp(
   String.raw`(?<!handshake error from \S{1,${maxAddressLength}} )remote error: tls: bad certificate`,
 )
 
+/** Matches the address from which Istio's sidecar forwards a connection. */
+const sidecarAddressPattern = /127\.0\.0\.6\\?" does not match/
+
 /**
  * Source: the source code and manual of etcd.
  * @checked 2026-12-23
@@ -171,7 +174,8 @@ export const runningEtcdSymptoms: readonly Symptom[] = [
     id: 'peer-certificate',
     rankedAs: 'store-or-dependency-failure',
     alsoOccursWithoutVcluster: true,
-    patterns: [badCertificatePattern, /rejected connection on (peer|client) endpoint/],
+    patterns: [badCertificatePattern, /rejected connection.*unknown (?:certificate )?authority/],
+    requiredContextPattern: /etcd|:23(?:79|80)\b|rejected connection/,
     meaning: 'etcd rejects a connection, because the certificates do not match.',
     causes: [
       {
@@ -190,6 +194,38 @@ export const runningEtcdSymptoms: readonly Symptom[] = [
             ],
           },
         ],
+      },
+    ],
+  },
+  // Source: checkCertSAN in etcd's client/pkg/transport/listener_tls.go.
+  {
+    id: 'etcd-peer-address',
+    rankedAs: 'store-or-dependency-failure',
+    alsoOccursWithoutVcluster: true,
+    patterns: [/does not match any of DNSNames/],
+    resolvedPattern: /peer (?:\w+ )?became active|established (?:a )?TCP streaming connection/,
+    meaning: 'etcd rejects a member, because DNS does not map its address to a name in its certificate.',
+    causes: [
+      {
+        title: 'DNS does not have the address of the member',
+        excludingPatterns: [sidecarAddressPattern],
+        checkCommand:
+          'kubectl get endpointslices --selector=kubernetes.io/service-name=$ETCD-headless --namespace=$NS',
+        outputIfConfirmed: 'ENDPOINTS lacks the address in the message, or has only just got it.',
+        warningText: 'Do not restart the members: each would get a new address, too.',
+        steps: [
+          { text: 'If the pod has just started, wait a minute: DNS then has its address.' },
+          {
+            text: 'If this lasts, check the DNS of the host cluster. etcd also needs reverse lookups.',
+          },
+        ],
+      },
+      {
+        title: 'A service mesh or NAT hides the address of the member',
+        supportingPatterns: [sidecarAddressPattern],
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
+        outputIfConfirmed: 'No pod of etcd has the address in the message.',
+        steps: [{ text: 'Let the members reach each other directly on port 2380.' }],
       },
     ],
   },

@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts'
+import type { Cause, Symptom } from '../symptom.ts'
 import { connectCommand, buildLogTemplate } from '../commands.ts'
 
 // The known messages with which the vCluster CLI or vCluster Platform refuses a command, such as create,
@@ -6,6 +6,13 @@ import { connectCommand, buildLogTemplate } from '../commands.ts'
 
 /** Matches the name of a kubectl context that `vcluster connect` has created: `vcluster_dev_team_…`. */
 const virtualClusterContextPattern = /vcluster_/
+
+export const localVclusterCause: Cause = {
+  title: 'A local file or folder is called "vcluster"',
+  checkCommand: 'ls',
+  outputIfConfirmed: 'The list contains "vcluster".',
+  steps: [{ text: 'Run the command in another folder.' }],
+}
 
 /**
  * Source: the source code and the manual of vCluster.
@@ -145,16 +152,12 @@ export const cliSymptoms: readonly Symptom[] = [
     rankedAs: 'rejected-input',
     patterns: [
       /Current working directory contains a file or a directory with the name equal to the vcluster chart name/,
+      // Helm 3 prefers it to the chart of `--repo`.
+      /local chart found in current working directory.* chart=vcluster\s/,
+      /[/\\]vcluster' does not appear to be a gzipped archive/,
     ],
     meaning: 'The current folder contains something with the name of the chart, and Helm would install that.',
-    causes: [
-      {
-        title: 'A local file or folder is called "vcluster"',
-        checkCommand: 'ls',
-        outputIfConfirmed: 'The list contains "vcluster".',
-        steps: [{ text: 'Run the command in another folder.' }],
-      },
-    ],
+    causes: [localVclusterCause],
   },
   // Source: pkg/cli/create_helm.go.
   {

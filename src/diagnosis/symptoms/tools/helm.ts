@@ -1,6 +1,8 @@
 import { installerAndClientSources } from '../shared-conditions.ts'
-import type { Symptom } from '../symptom.ts'
+import type { RepairStep, Symptom } from '../symptom.ts'
 import { applyValuesCommandMarker } from '../commands.ts'
+import { negatePattern } from '../../regexp-parts.ts'
+import { localVclusterCause } from './cli.ts'
 
 // The known messages that appear when Helm fails because of a chart, a release or the ownership of an object.
 
@@ -9,6 +11,21 @@ const pendingRevisionPattern = /pending-(?:install|upgrade|rollback)/
 
 /** Matches the columns STATUS and CHART of `helm list`: `failed  vcluster-0.36.1`. */
 const failedReleaseRowPattern = /\bfailed\s+vcluster-v?\d/
+
+/** Matches a command whose chart is a path, or has the name of a repository: `helm install a ./chart`. */
+const helmWithOtherChartPattern = /\bhelm (?:install|upgrade|template) (?!.*(?:--repo\b|\\$))/m
+
+const pauseConflictPattern = /conflicts? with "vcluster"/
+
+/** Helm puts one field at the end of its line, and several fields into a list below it. */
+const etcdReplicasConflictPattern =
+  /\/[\w-]{1,63}-etcd\s+apps\/v1,\s+Kind=StatefulSet:(?:(?!Kind=)[^]){0,2000}?\s\.spec\.replicas/
+
+const forceWarning =
+  '--force-conflicts also overwrites the objects that Helm has not named yet. First check that the values have as many replicas as etcd has members, and that no restore is under way.'
+
+/** The user's own command has all their files and flags, which a printed one would lack. */
+const forceStep: RepairStep = { text: 'Repeat your upgrade with --force-conflicts.' }
 
 /**
  * Source: the code of Helm and Flux.
@@ -209,28 +226,73 @@ export const helmSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: `vcluster pause` patches the replicas (pkg/lifecycle/lifecycle.go). We observed the message when
-  // running Helm 4 after such a patch.
+  // Source: `vcluster pause` patches the replicas (pkg/lifecycle/lifecycle.go). We observed the messages when
+  // running Helm 4.2 after such a patch, and after `kubectl scale`, `edit` and `set`.
   {
     id: 'fields-of-another-tool',
     rankedAs: 'rejected-object',
     alsoOccursWithoutVcluster: true,
-    patterns: [/conflicts? with "vcluster"/],
+    patterns: [
+      /conflict occurred while applying object/,
+      /FAILED: .*conflicts? with "/,
+      pauseConflictPattern,
+    ],
     meaning: 'Helm 4 stops when another tool has changed a field that the upgrade would change.',
     causes: [
       {
         title: '"vcluster pause" has changed the replicas',
+        supportingPatterns: [pauseConflictPattern],
+        excludingPatterns: [negatePattern(pauseConflictPattern)],
         checkCommand:
           'kubectl get statefulsets,deployments --selector=app=vcluster,release=$VC --output=yaml --show-managed-fields --namespace=$NS',
         outputIfConfirmed: 'The manager "vcluster" has f:replicas.',
+        warningText: forceWarning,
+        steps: [forceStep],
+      },
+      {
+        title: 'Another tool has changed the replicas of etcd',
+        supportingPatterns: [etcdReplicasConflictPattern],
+        excludingPatterns: [negatePattern(etcdReplicasConflictPattern)],
+        checkCommand: 'kubectl get statefulset/$ETCD --namespace=$NS',
+        outputIfConfirmed: 'The number after the slash in READY differs from the replicas in the values.',
+        warningText:
+          'Do not force the upgrade yet: with other replicas than it has members, etcd can lose its majority.',
         steps: [
+          { text: 'If a restore or a rebuild has scaled etcd, finish that first.' },
           {
-            text: 'Repeat the upgrade with --force-conflicts.',
-            commands: [
-              'helm upgrade $VC vcluster --version=$VERSION --repo=https://charts.loft.sh --values=vcluster.yaml --force-conflicts --namespace=$NS',
-            ],
+            text: 'Give the values as many replicas as etcd has members. If no member runs, keep the replicas that were last deployed.',
+            commands: ['etcdctl member list --write-out=table'],
           },
+          forceStep,
         ],
+      },
+      {
+        title: 'Another tool has changed the field in the message',
+        excludingPatterns: [pauseConflictPattern, etcdReplicasConflictPattern],
+        checkCommand:
+          'kubectl get statefulsets,deployments,services --selector=release=$VC --output=yaml --show-managed-fields --namespace=$NS',
+        outputIfConfirmed: 'The manager in the message owns the field, and "time" says since when.',
+        warningText: forceWarning,
+        steps: [
+          { text: 'To keep the change, put it into the values, and repeat your upgrade.' },
+          { text: 'To undo it, repeat your upgrade with --force-conflicts.' },
+        ],
+      },
+    ],
+  },
+  // Source: the code of Helm 3.
+  {
+    id: 'local-folder-without-chart',
+    rankedAs: 'rejected-input',
+    alsoOccursWithoutVcluster: true,
+    patterns: [/^Error: (?:\w+ FAILED: )?Chart\.yaml file is missing/],
+    meaning: 'Helm took a local folder for the chart, and that folder has no Chart.yaml.',
+    causes: [
+      { ...localVclusterCause, excludingPatterns: [helmWithOtherChartPattern] },
+      {
+        title: 'The path of the chart is wrong',
+        checkCommand: 'ls',
+        steps: [{ text: 'Give Helm the folder that contains Chart.yaml.' }],
       },
     ],
   },

@@ -1,4 +1,5 @@
 import { settingEquals, settingIsEmpty } from '../shared-conditions.ts'
+import { combineAlternatives } from '../../regexp-parts.ts'
 import type { Symptom } from '../symptom.ts'
 
 // The known messages that appear when a tool such as Argo CD, Flux or Helm installs a virtual cluster and
@@ -6,6 +7,15 @@ import type { Symptom } from '../symptom.ts'
 
 /** Matches a line of the Argo CD CLI: its name, or a fatal error in one of its log formats. */
 const argoCdCliLinePattern = /argocd|"level":"fatal"|FATA\[|level=fatal/
+
+/** Matches the start of Helm's error, also where another program or `helm history` quotes it. */
+const helmFailurePattern = combineAlternatives([
+  /(?:INSTALLATION|UPGRADE|ROLLBACK) FAILED:/,
+  /Error: failed (?:pre|post)-\w+:/, // a hook
+  /(?:[Rr]elease|Upgrade) \S+ failed:/,
+  /Helm \w+ failed/, // Flux
+  /failed to \w+ release:/, // Crossplane
+])
 
 /**
  * Source: the code and issue trackers of Argo CD, Flux, Helm, Cluster API and vCluster.
@@ -318,7 +328,9 @@ export const installerSymptoms: readonly Symptom[] = [
     rankedAs: 'waiting-or-restarting',
     alsoOccursWithoutVcluster: true,
     patterns: [
-      /timed out waiting for the condition/,
+      // kubectl, the scheduler and the kubelet use these words too.
+      new RegExp(`(?:${helmFailurePattern.source}).*timed out waiting for the condition`),
+      /Error: timed out waiting for the condition/,
       /(INSTALLATION|UPGRADE) FAILED: (context deadline exceeded|resource .* not ready)/,
       /release \S+ failed, and has been (rolled back|uninstalled) due to (atomic|rollback-on-failure)/,
     ],
