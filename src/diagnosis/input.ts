@@ -3,6 +3,7 @@ import type { InstallerDetails, Release } from '../core/index.ts'
 import type { AvoidingChanges } from '../core/cluster/topology/trial/avoiding-changes.ts'
 import type { Manifest } from '../core/chart/render/chart.ts'
 import type { JsonObject } from '../core/text/json.ts'
+import type { ShellWord } from '../core/text/shell/command.ts'
 import type { Runbook } from '../operate/runbook/runbook.ts'
 
 /**
@@ -38,7 +39,7 @@ export interface DiagnosisInput {
   readonly buildRunbook?: (
     release: Pick<Release, 'name' | 'namespace'>,
     installer: InstallerDetails,
-    kubeContext?: string,
+    kubeContext?: ShellWord,
   ) => Runbook
 }
 

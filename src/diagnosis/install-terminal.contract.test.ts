@@ -88,15 +88,26 @@ test.each([
 )
 
 test.each([
-  ['$HOST_CONTEXT', '--context=CONTEXT'],
-  ['"$HOST_CONTEXT"', '--context=CONTEXT'],
+  ['"$HOST_CONTEXT"', '--context="$HOST_CONTEXT"'],
+  ['"${HOST_CONTEXT:?}"', '--context="$HOST_CONTEXT"'],
+  ['"$(reboot)"', '--context=CONTEXT'],
+  ['"${STAGE:-production}"', '--context=CONTEXT'],
+  ['"production"', '--context=production'],
   ['production', '--context=production'],
 ])('after a command with the context %s, the next one has "%s"', (context, option) => {
   const text = `$ kubectl get pods --namespace=team --context=${context}
 NAME    READY   STATUS    RESTARTS   AGE
 dev-0   0/1     Pending   0          9m`
   const answer = JSON.stringify(diagnoseInput({ text, values: null, release: config.release }, referenceData))
-  expect(/--context=[\w$]+/.exec(answer)?.[0] ?? '').toBe(option)
+  expect(answer).toContain(option.replaceAll('"', '\\"'))
+})
+
+test('no step of a repair uses the current context in place of the pasted one', () => {
+  const text = `$ helm upgrade dev vcluster --repo=https://charts.loft.sh -n team --kube-context="$HOST_CONTEXT"
+Error: UPGRADE FAILED: cannot patch "dev" with kind StatefulSet: StatefulSet.apps "dev" is invalid: spec: Forbidden: updates to statefulset spec for fields other than 'replicas' are forbidden`
+  const commands = JSON.stringify(diagnose(text)).match(/"(?:kubectl delete|helm upgrade) .*?"[,\]]/g)
+  const withContext = expect.stringContaining('context=\\"${HOST_CONTEXT:?}\\"')
+  expect([...new Set(commands)]).toEqual([withContext, withContext])
 })
 
 test('a message in an echoed script is not a report that the namespace is gone', () => {

@@ -4,7 +4,7 @@ import { canShowRootCause } from '../cause-proof.ts'
 import { identifyReleaseChart } from '../causes/release-chart.ts'
 import type { CommandContext } from './command-context.ts'
 import { type PlaceholderValues, resolvePlaceholderValues } from './command-placeholders.ts'
-import { keepIfValidWord } from './command-words.ts'
+import { toContextWord } from './command-words.ts'
 import type { VirtualCluster } from '../evidence/clusters.ts'
 import { findDockerClusterName } from '../evidence/deployment-mode.ts'
 import { usesVclusterConnectContext } from '../diagnosed-cluster.ts'
@@ -124,7 +124,7 @@ function buildRunbookSection(
   // command templates make the same check when they are filled in, but the runbook does not use those
   // templates.
   const { kubeContext: pastedContext } = chooseCommandTarget(investigation)
-  const wellFormedContext = keepIfValidWord('context', pastedContext)
+  const wellFormedContext = toContextWord(pastedContext, { mayChangeCluster: true })
   const runbook = input.buildRunbook?.({ name: cluster.name, namespace }, installer, wellFormedContext)
   return runbook?.sections.find((section) => section.id === sectionId)?.blocks ?? []
 }

@@ -24,7 +24,7 @@ import {
   selectEtcdMember,
 } from '../../operate/runbook/stores/etcd-access.ts'
 import { connectByForwardingCommand } from '../symptoms/commands.ts'
-import { keepIfValidWord } from './command-words.ts'
+import { toContextWord } from './command-words.ts'
 import { showLogPseudoCommand } from './template-words.ts'
 import { listServerOptions } from '../../core/cluster/topology/network/connect.ts'
 
@@ -102,7 +102,8 @@ export function fillCommandTemplate(
   const connection = adaptToExportedServer(template, names)
   const extraOptions = [...connection.options]
   if (contextOptionName !== undefined && kubeContext !== undefined) {
-    extraOptions.push([contextOptionName, sanitizeKubeContext(kubeContext)])
+    const mayChangeCluster = findChangeScopeOfTemplate(template) === 'cluster'
+    extraOptions.push([contextOptionName, sanitizeKubeContext(kubeContext, { mayChangeCluster })])
   }
   const templateWithSelectors = replaceUnknownNamesWithSelectors(connection.template, names)
   return parseTemplate(templateWithSelectors, (word) => fillNamePlaceholders(word, names), extraOptions)
@@ -135,9 +136,13 @@ export function findChangeScopeOfTemplate(template: string): CommandChangeScope 
  */
 export function getDiagnosedEtcdAccess(installation: DiagnosedInstallation): EtcdAccess {
   const release = { name: installation.names.VC, namespace: installation.names.NS }
-  const kubeContext = installation.kubeContext && sanitizeKubeContext(installation.kubeContext)
-  return getDefaultEtcdAccess({ config: { release }, context: kubeContext }, installation.hasEmbeddedEtcd)
+  const context = getRepairKubeContext(installation)
+  return getDefaultEtcdAccess({ config: { release }, context }, installation.hasEmbeddedEtcd)
 }
+
+/** Returns the pasted context for commands that may change the cluster; undefined if there is none. */
+export const getRepairKubeContext = ({ kubeContext }: DiagnosedInstallation): ShellWord | undefined =>
+  kubeContext ? sanitizeKubeContext(kubeContext, { mayChangeCluster: true }) : undefined
 
 /**
  * Builds the command that shows the log of Standalone or Docker. Only the templates for these two modes ask
@@ -219,6 +224,5 @@ function splitShellWords(template: string): readonly string[] {
 /**
  * The context comes from pasted text, so a malformed one is replaced with a word that the user must fill in.
  */
-function sanitizeKubeContext(kubeContext: string): string {
-  return keepIfValidWord('context', kubeContext) ?? 'CONTEXT'
-}
+const sanitizeKubeContext = (...args: Parameters<typeof toContextWord>): ShellWord =>
+  toContextWord(...args) ?? 'CONTEXT'

@@ -1,3 +1,9 @@
+import {
+  requiredShellVariable,
+  type ShellWord,
+  wordWithShellVariables,
+} from '../../core/text/shell/command.ts'
+
 // Words from pasted output end up in the commands that a diagnosis prints. This file lets only well-formed
 // ones through, so that the output cannot inject anything into a command.
 
@@ -13,6 +19,8 @@ const patternsByKind = {
   host: /^\w[\w.-]{0,252}$/,
   /** The name of a context in a kubeconfig. */
   context: /^\w[\w.:@/-]{0,252}$/,
+  /** A variable of the shell, such as `$HOST_CONTEXT`. */
+  variable: /^\$[A-Z_a-z]\w{0,62}$/,
   /** A quantity such as `5Gi`. */
   size: /^\d+(?:\.\d+)?[KMGTP]i?$/,
   /** A full version. Helm reads `0.28` as a range, and would install its newest patch release. */
@@ -24,3 +32,14 @@ export const keepIfValidWord = (
   kind: keyof typeof patternsByKind,
   word: string | null | undefined,
 ): string | undefined => (typeof word === 'string' && patternsByKind[kind].test(word) ? word : undefined)
+
+/** Returns a pasted context as a word of a command; undefined if it is neither a name nor a variable. */
+export function toContextWord(
+  pastedContext: string | undefined,
+  { mayChangeCluster }: { readonly mayChangeCluster: boolean },
+): ShellWord | undefined {
+  const variable = keepIfValidWord('variable', pastedContext)
+  if (variable === undefined) return keepIfValidWord('context', pastedContext)
+  // In another terminal the variable is empty, and an empty context means the current one.
+  return mayChangeCluster ? requiredShellVariable(variable.slice(1)) : wordWithShellVariables(variable)
+}

@@ -7,9 +7,10 @@ import {
 } from '../../core/exchange/installers/shared/operations.ts'
 import { t, translate } from '../../i18n/index.ts'
 import type { RepairStep } from '../symptoms/symptom.ts'
+import { addMissingHostContext } from '../../operate/runbook/host-guard.ts'
 import type { RunbookBlock } from '../../operate/runbook/runbook.ts'
 import { changesCluster, matchesProgramCall, type PrintedCommand } from '../../core/text/shell/command.ts'
-import { buildCommandForInstallation, type CommandContext } from './command-context.ts'
+import { buildCommandForInstallation, type CommandContext, getRepairKubeContext } from './command-context.ts'
 import { fillNamePlaceholders } from './command-placeholders.ts'
 import { buildProcedureOfStep } from './repair-procedures.ts'
 import { applyValuesPseudoCommand, hasKnownChartVersion } from './template-words.ts'
@@ -64,7 +65,9 @@ export function buildRepairInstructions(
     commandContext.releaseChart === 'vcluster'
       ? insertVersionLookup(expanded, repairContext)
       : expanded.map((instruction) => leaveReleaseToUser(instruction, commandContext))
-  return wrapInGitOpsPause(instructions, repairContext).map(formatInstruction)
+  return wrapInGitOpsPause(instructions, repairContext).map((instruction) =>
+    formatInstruction(addPastedContext(instruction, commandContext)),
+  )
 }
 
 function buildRepairContext(steps: readonly RepairStep[], commandContext: CommandContext): RepairContext {
@@ -272,6 +275,16 @@ function wrapInGitOpsPause(
   if (willApplyValues) return [pause, ...instructions]
   const resume = appendNoteToText(pauseAndResume.resume(installer))
   return [pause, ...instructions, resume]
+}
+
+/** An installer's commands name no context, so they could act on another cluster than the other steps. */
+function addPastedContext(instruction: Instruction, commandContext: CommandContext): Instruction {
+  const context = getRepairKubeContext(commandContext)
+  if (context === undefined) return instruction
+  return {
+    ...instruction,
+    commands: instruction.commands.map((command) => addMissingHostContext(command, context)),
+  }
 }
 
 function formatInstruction({ commands, ...textAndRunbook }: Instruction): FormattedInstruction {

@@ -17,6 +17,7 @@ export interface PastedCommand {
   readonly commandAfterDashes: string
   readonly text: string
   readonly namespace: string | undefined
+  /** A name, or a variable of the shell in the form `$NAME`. */
   readonly kubeContext: string | undefined
   /** The object that the command acts on, such as the pod of `kubectl logs`. */
   readonly namedObject: { readonly kind: string; readonly name: string | undefined }
@@ -69,6 +70,9 @@ const promptlessCommandPattern = new RegExp(
 const valuelessOptionPattern =
   /^(?:-[Aiwtd]+|-it|--(?:all-namespaces|previous|install|create-namespace|reuse-values|reset-values|wait|atomic|debug|watch|follow|show-labels|cluster|all-containers|ignore-errors|force|no-headers|rm|dry-run|tail|include-crds|i))$/
 
+/** Matches `${NAME}` and `${NAME:?}`, also as the host's part of `${ARGO_CONTEXT:-${HOST_CONTEXT:?}}`. */
+const variablePattern = /^(?:\$\{ARGO_CONTEXT:-)?\$\{(?<name>\w+)(?::\?)?\}\}?$/
+
 /**
  * Parses a line as a command, or returns null if it is not one. It reads word by word, because a pattern over
  * the whole line would find "-n" in "--create-namespace".
@@ -90,7 +94,10 @@ export function parsePastedCommand(line: string): PastedCommand | null {
     commandAfterDashes: words[separatorIndex] === '--' ? words.slice(separatorIndex + 1).join(' ') : '',
     text,
     namespace: options.get('-n') ?? options.get('--namespace'),
-    kubeContext: options.get('--context') ?? options.get('--kube-context'),
+    kubeContext: (options.get('--context') ?? options.get('--kube-context'))?.replace(
+      variablePattern,
+      '$$$<name>',
+    ),
     namedObject: findNamedObject(tool, verb, args),
   }
 }
@@ -98,7 +105,7 @@ export function parsePastedCommand(line: string): PastedCommand | null {
 /** Splits a text at the spaces outside quotes, and removes the quotes. */
 function splitShellWords(text: string): readonly string[] {
   const quotedWords = text.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []
-  return quotedWords.map((word) => word.replaceAll(/^["']|["']$/g, ''))
+  return quotedWords.map((word) => word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2'))
 }
 
 interface ParsedArguments {

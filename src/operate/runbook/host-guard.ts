@@ -115,18 +115,24 @@ export const addContextGuard = (block: RunbookCommandBlock): RunbookCommandBlock
   addGuardToBlock({ ...block, ...appendOptionToCalls(block, chooseContextOption) }, contextGuard)
 
 const chooseContextOption = (call: ProgramCall): ShellOption | null =>
-  call.text.includes(argoContext) ? null : toContextOption(call, '$HOST_CONTEXT')
+  call.text.includes(argoContext) ? null : toContextOption(call, wordWithShellVariables('$HOST_CONTEXT'))
 
-function toContextOption({ program }: ProgramCall, context: string): ShellOption | null {
+/** Names the host's context in the calls that have none, except in those for Argo CD's objects. */
+export const addMissingHostContext = (command: PrintedCommand, context: ShellWord): PrintedCommand =>
+  appendOptionToCalls(command, (call) =>
+    /--(?:kube-)?context=/.test(call.text) || isForArgoCd(call) ? null : toContextOption(call, context),
+  )
+
+function toContextOption({ program }: ProgramCall, context: ShellWord): ShellOption | null {
   const optionName = kubeContextOptionsByProgram[program]
-  return optionName === undefined ? null : [optionName, wordWithShellVariables(context)]
+  return optionName === undefined ? null : [optionName, context]
 }
 
 const argoContext = '${ARGO_CONTEXT:-${HOST_CONTEXT:?}}'
 
 /** Names the context in calls for Argo CD's objects, which may be in another cluster than the host. */
 export const addArgoContext = (command: PrintedCommand): PrintedCommand =>
-  appendOptionToCalls(command, (call) => toContextOption(call, argoContext))
+  appendOptionToCalls(command, (call) => toContextOption(call, wordWithShellVariables(argoContext)))
 
 export const buildKubeContextPrompt = (): RunbookBlock =>
   runbookBlock.command(
@@ -219,7 +225,7 @@ const isWaitForNoPods = (call: ProgramCall): boolean =>
  * Calls for Argo CD's objects do not count, because Argo CD may run in a cluster other than the host cluster.
  */
 function isDestructiveHostCall(call: ProgramCall): boolean {
-  if (!matchesProgramCall(call, ...destructiveCommands)) return false
-  const isForArgoCd = call.args.some((arg) => arg.includes('.argoproj.io/'))
-  return !isForArgoCd
+  return matchesProgramCall(call, ...destructiveCommands) && !isForArgoCd(call)
 }
+
+const isForArgoCd = ({ args }: ProgramCall): boolean => args.some((arg) => arg.includes('.argoproj.io/'))

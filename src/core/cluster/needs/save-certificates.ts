@@ -5,6 +5,7 @@ import {
   buildShellCommand,
   redirectToFile,
   toInputFileArgument,
+  type ShellWord,
 } from '../../text/shell/command.ts'
 import { getWorkFilePath, buildRenameToBackupCommands } from '../../text/shell/backup-files.ts'
 import { buildShellAssertion } from '../../text/shell/compose.ts'
@@ -19,7 +20,7 @@ export const describeSavedCertificates = (): string =>
 interface SaveOptions {
   readonly extension?: string
   readonly label?: string
-  readonly kubeContext?: string | undefined
+  readonly kubeContext?: ShellWord | undefined
 }
 
 /** The commands need a work folder. */

@@ -3,6 +3,7 @@ import {
   matchesProgramCall,
   type PrintedCommand,
   wordWithShellVariables,
+  type ShellWord,
 } from '../../../core/text/shell/command.ts'
 import {
   assignShellVariable,
@@ -67,7 +68,7 @@ export function buildFindVolumesCommand(
   return kubectlWithoutNamespace(context, 'get', 'pv', ['--output', `go-template=${template}`])
 }
 
-export function buildListVolumesBlock(namespace: string, kubeContext?: string): RunbookBlock {
+export function buildListVolumesBlock(namespace: string, kubeContext?: ShellWord): RunbookBlock {
   return runbookBlock.titledCommand(
     t`List the volumes of the namespace`,
     pipeCommands(
