@@ -97,6 +97,8 @@ interface DiagnosisState extends ResultState {
   readonly stage: 'ask' | 'answer' | 'healthy' | 'more'
   /** The first text, followed by all outputs that were added to it. */
   readonly text: string
+  /** The text of the question before this one. It is diagnosed only if the user adds it again. */
+  readonly earlierText: string
   readonly enteredNames: EnteredNames
   /** Increases with each result that is shown, so that the page can move the focus to it. */
   readonly resultCount: number
@@ -120,6 +122,7 @@ const emptyResultState: ResultState = {
 export const useDiagnosisState = create<DiagnosisState>()(() => ({
   stage: 'ask',
   text: '',
+  earlierText: '',
   ...emptyResultState,
   enteredNames: {},
   resultCount: 0,
@@ -181,8 +184,10 @@ function buildResultUpdate(result: DiagnosisResult, text: string): StateUpdate {
 
 /** Stores typed text. It is diagnosed only when the user asks for it. */
 export function setTypedDiagnosisText(text: string): void {
-  const { stage, isDiagnosing } = getState()
+  const { stage, isDiagnosing, isTextOld } = getState()
   if (isDiagnosing) cancelDiagnosis()
+  // Typing may start a third question, to which the text of the first is not the earlier one.
+  if (isTextOld) setState({ earlierText: '' })
   const textUpdate: StateUpdate = stage === 'ask' ? { text } : { typedOutput: text }
   setState({ ...textUpdate, isTextOld: false, isDiagnosing: false, inputError: null })
 }
@@ -201,11 +206,27 @@ export function startDiagnosis(text: string): void {
   })
 }
 
+function setTextAside(): void {
+  const { text } = getState()
+  if (text.trim() !== '') setState({ earlierText: text })
+}
+
+/** Diagnoses a text in place of the present one, which the user can add again. */
+export function startNewQuestion(text: string): void {
+  setTextAside()
+  startDiagnosis(text)
+}
+
 /** Asks for the output that belongs to a symptom. */
 export function chooseSymptom(symptomId: string): void {
   cancelDiagnosis()
+  const { isTextOld, knownMessage, text } = getState()
+  // A text whose causes the user has seen would give the same answer to the new question.
+  const isNewQuestion = isTextOld || (knownMessage !== null && !followsFromOtherFault(knownMessage))
+  if (isNewQuestion) setTextAside()
   setState({
     ...emptyResultState,
+    text: isNewQuestion ? '' : text,
     stage: 'more',
     chosenSymptomId: symptomId,
     resultCount: getState().resultCount + 1,
@@ -215,7 +236,10 @@ export function chooseSymptom(symptomId: string): void {
 /** Returns to the first stage, in which the user pastes a text or chooses a symptom. */
 export function returnToInputPage(): void {
   cancelDiagnosis()
-  setState({ ...emptyResultState, stage: 'ask', isTextOld: true })
+  const { text, earlierText } = getState()
+  // The user may only have looked at a symptom.
+  const textUpdate: StateUpdate = text === '' ? { text: earlierText, earlierText: '' } : {}
+  setState({ ...emptyResultState, ...textUpdate, stage: 'ask', isTextOld: true })
 }
 
 // Going through the causes
@@ -264,6 +288,18 @@ export function addDiagnosisOutput(output: string): void {
   if (output.trim() === '') return setTypedDiagnosisText(output)
   setState({ isDiagnosing: true, inputError: null })
   void runTask(() => diagnoseTextWithOutput(output))
+}
+
+/** Diagnoses the text of the earlier question together with the present one. */
+export function addEarlierText(): void {
+  setState({ isDiagnosing: true, inputError: null })
+  void runTask(async () => {
+    const { earlierText, text, chosenSymptomId } = getState()
+    const newText = text === '' ? earlierText : appendOutput(earlierText, text)
+    const result = await diagnose(newText, { symptomId: chosenSymptomId })
+    if (result?.kind === 'too-long') return { inputError: 'too-long-together' }
+    return result && { ...buildResultUpdate(result, newText), chosenSymptomId }
+  })
 }
 
 function appendOutput(text: string, output: string): string {
@@ -335,7 +371,7 @@ export async function diagnoseFile(file: File): Promise<void> {
 
 /** The first text starts a diagnosis; later ones are added to it. */
 function addText(text: string): void {
-  if (getState().stage === 'ask') startDiagnosis(text)
+  if (getState().stage === 'ask') startNewQuestion(text)
   else addDiagnosisOutput(text)
 }
 
