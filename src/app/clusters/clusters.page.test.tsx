@@ -126,6 +126,18 @@ test('the output of kubectl lists what runs, the worst first', async () => {
   screen.getByRole('link', { name: 'Steps to repair' })
 })
 
+test('the outputs of the two commands can be pasted one after the other', async () => {
+  useClusters.setState(useClusters.getInitialState())
+  const { user, config } = await openPage({ at: 'clusters' })
+  await user.click(await screen.findByRole('button', { name: 'List all your virtual clusters' }))
+  await user.click(await screen.findByRole('textbox', { name: 'Paste the output' }))
+  await user.paste(recordedOutput('nodes-down/host'))
+  await screen.findByText(/a part of it is missing/)
+  await user.paste(recordedOutput('nodes-down/running'))
+  await screen.findByRole('heading', { name: 'crm is down' })
+  expect(config().host?.nodes?.length).toBeGreaterThan(0)
+})
+
 test('clusters that get only critical fixes are not called up to date', { timeout: 60_000 }, async () => {
   await choose(['blue', 'green'].map((name) => new File([helmRelease(name, '0.37.7')], `${name}.yaml`)))
   await screen.findByRole('heading', { name: 'No upgrade is recommended yet' })

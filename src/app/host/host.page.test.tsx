@@ -120,6 +120,29 @@ test('an error of kubectl is told apart from other text', async () => {
   expect((await screen.findByRole('alert')).textContent).toMatch(/^kubectl could not read the cluster/)
 })
 
+const notFound = 'zsh: command not found: kubectl'
+
+test('a paste replaces a rejected text', async () => {
+  const page = await openPage()
+  await paste(page, recordedOutput('inside-virtual/host'))
+  await screen.findByRole('alert')
+  await paste(page, notFound)
+  expect(await open(page)).toHaveProperty('value', notFound)
+  await screen.findByRole('alert')
+  await paste(page, forbiddenHostOutput)
+  await dialog().findByText(/^Not read \(forbidden/)
+  expect(await open(page)).toHaveProperty('value', '')
+})
+
+test('a paste adds to a rejected text that the user has edited since', async () => {
+  const page = await openPage()
+  await paste(page, notFound)
+  await screen.findByRole('alert')
+  await page.user.keyboard('{Enter}')
+  await page.user.paste('more')
+  expect(await open(page)).toHaveProperty('value', `${notFound}\nmore`)
+})
+
 test('what the user may not list is named', async () => {
   await paste(await openPage(), recordedOutput('forbidden'))
   expect((await dialog().findByText(/^Not read \(/)).textContent).toBe('Not read (forbidden): nodes.')
