@@ -5,6 +5,7 @@ import { useInvalidInputStore, type InvalidInputReport } from '../state/invalid-
 import { getWizardState, subscribeBeforePaint, type WizardState } from '../state/store.ts'
 import { type FormField, readSuggestion } from './field.ts'
 import { getGestureNumber } from './gestures.ts'
+import { mountedFields } from './mounted-fields.ts'
 import { type InvalidInput, publishInvalidInputs } from './publish-invalid-inputs.ts'
 
 // Tracks the input in form fields: what the user has typed, usually a text. Valid input is written to the
@@ -43,9 +44,6 @@ interface InputRecord {
 }
 
 export const inputRecordsByFieldName = new Map<string, InputRecord>()
-
-/** The fields that are on screen. Each field adds and removes its own name. */
-export const mountedFieldNames = new Set<string>()
 
 /** Records the input of a field, and writes it to the config if it is valid. */
 export function writeInputToConfig<Input, Value extends Json | undefined>(
@@ -158,7 +156,7 @@ function isInputOutdated(name: string, record: InputRecord, state: WizardState):
   // Valid input is already in the config. The form only preserves its spelling, as long as the field is on
   // screen and the chart version is the same.
   const hasChartChanged = state.config.chart !== snapshot.chart
-  return hasChartChanged || !mountedFieldNames.has(name)
+  return hasChartChanged || !mountedFields.has(name)
 }
 
 /** Invalid input is kept even when its field is off screen, as long as the user can return to that field. */
@@ -167,7 +165,7 @@ function isInvalidInputOutdated(name: string, { field }: InputRecord, state: Wiz
   // input was never written to the config.
   const hasBecomeValid = field.schema?.safeParse(pageForm.getValues(name)).success
   if (hasBecomeValid) return true
-  if (mountedFieldNames.has(name)) return false
+  if (mountedFields.has(name)) return false
   // Only a field in a dialog belongs to no step.
   const isInClosedDialog = !field.step
   if (isInClosedDialog) return true

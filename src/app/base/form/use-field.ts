@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react'
+import { useEffect, useEffectEvent, useMemo } from 'react'
 import { useController } from 'react-hook-form'
 import type { Json } from '../../../core/index.ts'
 import { deferDuringClick } from '../loading/defer-during-click.ts'
@@ -9,11 +9,11 @@ import {
   writeInputToConfig,
   discardInput,
   discardOutdatedInputs,
-  mountedFieldNames,
   pageForm,
   revealInputError,
 } from './form.ts'
 import { setGesturesWatched } from './gestures.ts'
+import { type MountedField, mountedFields } from './mounted-fields.ts'
 
 // Hooks that connect a control, such as a text input, to the form of the page and to its value in the config.
 //
@@ -60,8 +60,13 @@ export function useField<Content, Value extends Json | undefined>(
   const configContent = useMemo(() => toContent(configValue), [toContent, configValue])
   const contentTypeName = typeof configContent
   const hasUserInput = input !== null && typeof input === contentTypeName
+  // The field is a new object in each render.
+  const getField = useEffectEvent(() => field)
   useEffect(() => {
-    handleMount(name, contentTypeName)
+    handleMount(name, contentTypeName, {
+      read: (state) => getField().read(state),
+      write: (value) => getField().write(value as Value),
+    })
     return () => handleUnmount(name)
   }, [name, contentTypeName])
 
@@ -100,8 +105,8 @@ export function useTextField<Value extends Json>(field: FormField<string, Value>
 }
 
 /** Registers a control that appears on screen, and checks any input that is left from earlier. */
-function handleMount(name: string, contentTypeName: string): void {
-  mountedFieldNames.add(name)
+function handleMount(name: string, contentTypeName: string, field: MountedField): void {
+  mountedFields.set(name, field)
   setGesturesWatched(true)
   const leftoverInput = pageForm.getValues(name)
   if (typeof leftoverInput !== contentTypeName) {
@@ -127,8 +132,8 @@ async function discardInputIfNowValid(name: string): Promise<void> {
 
 /** Unregisters a control that leaves the screen, and deals with its input. */
 function handleUnmount(name: string): void {
-  mountedFieldNames.delete(name)
-  setGesturesWatched(mountedFieldNames.size > 0)
+  mountedFields.delete(name)
+  setGesturesWatched(mountedFields.size > 0)
   // Valid input is already in the config, so it counts as outdated once its field is off screen.
   discardOutdatedInputs()
   // Invalid input stays. Revealing its error adds it to the page's list of errors, which reminds the user of
