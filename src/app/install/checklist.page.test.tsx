@@ -95,6 +95,13 @@ test('more than three unchecked rows fold, but not those without which something
     expect(screen.getByRole('button', { name }).closest('details:not([open])')).toBeNull()
 })
 
+test('the role of the EBS driver gets the policy V2, whose ARN has no path', async () => {
+  const cluster = { ...defaultConfig.cluster, platform: 'eks' } as const
+  await openPage({ config: { ...defaultConfig, cluster }, at: 'install' })
+  await screen.findAllByText(/^An EBS CSI driver/)
+  expect(document.body.textContent).toContain('=arn:aws:iam::aws:policy/AmazonEBSCSIDriverPolicyV2')
+})
+
 test.each([
   { about: 'a new cluster on EKS', storageClass: 'gp3', isSaid: true },
   { about: 'a class without a manifest', storageClass: 'gp2', isSaid: false },

@@ -155,7 +155,8 @@ function formatEbsAddOnScript(): string {
     ['--role-name', 'ebs-csi-CLUSTER'],
     ['--role-only'],
     ['--approve'],
-    ['--attach-policy-arn', 'arn:aws:iam::aws:policy/service-role/AmazonEBSCSIDriverPolicy'],
+    // AWS's policy reference has this ARN. The driver's install guide wrongly adds `service-role/`.
+    ['--attach-policy-arn', 'arn:aws:iam::aws:policy/AmazonEBSCSIDriverPolicyV2'],
   )
   const addOnCommand = formatCommandText(
     'eksctl create addon',
