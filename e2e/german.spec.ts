@@ -52,3 +52,14 @@ test('German texts fit on phones and at 400% zoom', async ({ wizard, page }) => 
     }
   }
 })
+
+test('Install shows its whole sentence about backups, and its summary has "Betrieb"', async ({
+  wizard,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await wizard.open('install')
+  await expect(page.getByText(/Mit dem Namespace gehen alle Daten verloren/)).toBeInViewport({ ratio: 1 })
+  await page.getByRole('button', { name: /^Zusammenfassung/ }).click()
+  await expect(page.getByRole('heading', { name: 'Betrieb', exact: true })).toBeVisible()
+})

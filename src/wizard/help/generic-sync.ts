@@ -16,7 +16,10 @@ const patchConditionsHelp: HelpTable = {
 }
 
 const patchHelp: HelpTable = {
-  op: { title: 'Operation', help: 'What happens to the field, such as add, replace, remove or rewriteName.' },
+  op: {
+    title: 'Patch operation',
+    help: 'What happens to the field, such as add, replace, remove or rewriteName.',
+  },
   path: { title: 'Field', help: 'The field to change.' },
   fromPath: { title: 'Source', help: 'Field of the other object that the value is copied from.' },
   value: { title: 'Value', help: 'New value of the field.' },
