@@ -59,6 +59,29 @@ test('the mode exposes every line, also of folded blocks, and lasts until it is 
   expect(await readAccessibleText(page, 'Manifests')).not.toContain('kind: StatefulSet')
 })
 
+test('each silent editor says how to reach the mode, and that way works', async ({ wizard, page }) => {
+  await wizard.open()
+  const hint = /To hear the lines, press Shift\+Tab and turn on Screen reader mode/
+  const followHint = async (): Promise<void> => {
+    await expect(page.locator('.view-line').last()).toBeVisible()
+    await toggle(page).press('Tab')
+    await expect(page.locator(':focus')).toHaveAccessibleName(hint)
+    await page.keyboard.press('Shift+Tab')
+    await expect(toggle(page)).toBeFocused()
+  }
+  await followHint()
+  await wizard.tab(/^Manifests/)
+  await followHint()
+  await wizard.outputMenu('Compare')
+  await wizard.output.getByRole('radio', { name: 'Manifests' }).check()
+  await expect(page.getByTestId('diff-pane')).toBeVisible()
+  await followHint()
+  await switchMode(wizard)
+  await wizard.tab('values.yaml')
+  await enterEditor(wizard)
+  await expect(page.locator(':focus')).not.toHaveAccessibleName(hint)
+})
+
 for (const mode of ['on', 'off']) {
   test(`with the mode ${mode}, a slow computer copies everything after Select all`, async ({
     wizard,

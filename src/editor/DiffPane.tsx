@@ -1,6 +1,12 @@
 import { useEffect, useRef, useState } from 'react'
 import { t } from '../i18n/index.ts'
-import { bindFindKey, updateModelText, createYamlModel, nonReaderOptions } from './create-editor.ts'
+import {
+  bindFindKey,
+  describeReaderMode,
+  updateModelText,
+  createYamlModel,
+  nonReaderOptions,
+} from './create-editor.ts'
 import './editor.css'
 import { editorFont, monaco } from './monaco.ts'
 import { stripBomAndCrlf } from './text.ts'
@@ -52,8 +58,8 @@ interface Comparison {
 /** Creates a read-only diff editor. Tab leaves it; F7 goes to the next difference. */
 function createDiffEditor(container: HTMLElement, label: string): DiffEditorHandle {
   const editor = monaco.editor.createDiffEditor(container, diffEditorOptions)
-  keepAccessibleName(editor.getOriginalEditor(), t`${label} before. Read only.`)
-  keepAccessibleName(editor.getModifiedEditor(), t`${label} after. Read only.`)
+  keepAccessibleName(editor.getOriginalEditor(), `${t`${label} before. Read only.`} ${describeReaderMode()}`)
+  keepAccessibleName(editor.getModifiedEditor(), `${t`${label} after. Read only.`} ${describeReaderMode()}`)
   bindFindKey(editor.getModifiedEditor())
   let currentComparison: Comparison | null = null
   return {

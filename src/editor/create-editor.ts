@@ -21,11 +21,17 @@ function createPopupLayer(container: HTMLElement): HTMLElement {
 
 export type Editor = monaco.editor.IStandaloneCodeEditor
 
+/** The name is all that a screen reader says about an editor outside its mode. */
+export const describeReaderMode = (): string =>
+  t`To hear the lines, press Shift+Tab and turn on Screen reader mode.`
+
 /** Returns the accessible name of an editor, which also says how to leave it. */
-const formatAccessibleName = (label: string, canWrite: boolean): string =>
-  canWrite
-    ? t`${label}. Tab leaves the editor until you type; then press Escape first.`
-    : t`${label}. Read only. Press Control M to let Tab leave the editor.`
+function formatAccessibleName({ label, canWrite, isForReader }: EditorKind): string {
+  const keys = canWrite
+    ? t`Tab leaves the editor until you type; then press Escape first.`
+    : t`Read only. Press Control M to let Tab leave the editor.`
+  return isForReader ? `${label}. ${keys}` : `${label}. ${describeReaderMode()} ${keys}`
+}
 
 /**
  * Turns off the marking of brackets, which would parse the text once more on each keystroke. The first option
@@ -110,7 +116,7 @@ export function createEditor(container: HTMLElement, { label, canWrite, isForRea
     ...yamlEditorOptions,
     ...(isForReader ? readerOptions : nonReaderOptions),
     model,
-    ariaLabel: formatAccessibleName(label, canWrite),
+    ariaLabel: formatAccessibleName({ label, canWrite, isForReader }),
     readOnly: !canWrite,
     domReadOnly: !canWrite,
     overflowWidgetsDomNode: popupLayer,
