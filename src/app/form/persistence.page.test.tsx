@@ -1,4 +1,4 @@
-import { act, screen, waitFor, within } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { buildBackupJobManifest, defaultBackupJob } from '../../core/index.ts'
 import { firstVisit } from '../../wizard/actions/wander.fixture.ts'
@@ -87,6 +87,19 @@ test('the storage class says what is known about its disks, until a warning repl
   await user.type(field, '-hdd')
   await form().findByText('HDD storage for etcd')
   expect(form().queryByText(/backing store needs/)).toBeNull()
+})
+
+test('a class from the list has its own description as soon as the list closes', async () => {
+  const { user } = await openPersistence()
+  const field = await form().findByRole('combobox', { name: /^Storage class/ })
+  for (const [name, description] of [
+    [/^st1 /, /st1 uses hard disks/],
+    [/^gp3 /, /Volumes of gp3 are SSDs/],
+  ] as const) {
+    await user.click(field)
+    fireEvent.click(screen.getByRole('option', { name }))
+    expect(form().getByRole('combobox', { description })).toBe(field)
+  }
 })
 
 test.each([

@@ -24,6 +24,7 @@ export {
   buildPageEnvironment,
   setTeam,
   setTyping,
+  settlePendingEdit,
   loadRulesAndTemplates,
   loadWarmEngine,
   deriveConfigView,

@@ -5,7 +5,7 @@ import { SuggestInput } from '../../../ui/SuggestInput.tsx'
 import { MissingValueMarker } from '../../../ui/MissingValueMarker.tsx'
 import type { FieldEntry } from '../../../wizard/form/step.ts'
 import { deferDuringClick } from '../../base/loading/defer-during-click.ts'
-import { useDeepEqualSelector, useWizard } from '../../base/state/store.ts'
+import { settlePendingEdit, useDeepEqualSelector, useWizard } from '../../base/state/store.ts'
 import type { ControlProps } from './controls.tsx'
 import { listSuggestions } from '../downgrades.ts'
 import { formatDefaultValue } from '../entry-texts.ts'
@@ -77,7 +77,14 @@ export function SingleLineField({ setting, entry, ids }: ControlProps): React.JS
     >
       <MissingValueMarker id={`${ids.control}-open`} label={fillInBadgeLabel}>
         {suggestions.length > 0 ? (
-          <SuggestInput {...inputProps} suggestions={suggestions} onChange={onChange} onChoose={onChoose} />
+          // A screen reader reads the description when the list closes, so it must not follow a frame later.
+          <SuggestInput
+            {...inputProps}
+            suggestions={suggestions}
+            onChange={onChange}
+            onChoose={onChoose}
+            onChosen={settlePendingEdit}
+          />
         ) : (
           <PlainInput {...inputProps} unit={entry.unit} onChange={(event) => onChange(event.target.value)} />
         )}
