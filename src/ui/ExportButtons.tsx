@@ -3,7 +3,7 @@ import { Button, type ButtonProps } from './Button.tsx'
 import styles from './CopyButton.module.css'
 import { copyButtonAriaLabels, copyButtonLabels } from './messages.ts'
 import { isLoading, waitForPendingLoads } from './pending-loads.ts'
-import { StatusRegion, VisuallyHidden } from './Text.tsx'
+import { StatusRegion, takeAnnouncementNumber, VisuallyHidden } from './Text.tsx'
 import { stopClickPropagation, writeClipboard } from './write-clipboard.ts'
 
 // Buttons that copy a text or save it as a file. If something is still loading that would change the text,
@@ -25,7 +25,10 @@ interface CopyButtonProps {
 /** Provides a callback that runs after a button below it has copied or saved a text. */
 export const OnExportContext = createContext((): void => {})
 
-type CopyOutcome = 'idle' | 'copied' | 'failed'
+interface CopyAttempt {
+  readonly outcome: 'copied' | 'failed'
+  readonly announcementNumber: number
+}
 
 const outcomeDisplayMs = 2500
 
@@ -51,14 +54,17 @@ function useLoadedProps<Props>(props: Props): () => Promise<Props> {
 /** Copies a text and confirms it for a moment. */
 export function CopyButton(props: CopyButtonProps): React.JSX.Element {
   const { getText, contentName, variant, size = 'small', label = copyButtonLabels.idle(), disabled } = props
-  const [outcome, setOutcome] = useState<CopyOutcome>('idle')
+  const [attempt, setAttempt] = useState<CopyAttempt | null>(null)
+  const outcome = attempt?.outcome ?? 'idle'
   const waitForProps = useLoadedProps(props)
   const onExport = use(OnExportContext)
   useEffect(() => {
-    if (outcome === 'idle') return undefined
-    const timer = setTimeout(() => setOutcome('idle'), outcomeDisplayMs)
+    if (!attempt) return undefined
+    const timer = setTimeout(() => setAttempt(null), outcomeDisplayMs)
     return () => clearTimeout(timer)
-  }, [outcome])
+  }, [attempt])
+  const report = (newOutcome: CopyAttempt['outcome']): void =>
+    setAttempt({ outcome: newOutcome, announcementNumber: takeAnnouncementNumber() })
   const copy = (event: React.MouseEvent): void => {
     stopClickPropagation(event)
     const textToCopy = isLoading() ? waitForProps().then((loadedProps) => loadedProps.getText()) : getText()
@@ -66,10 +72,10 @@ export function CopyButton(props: CopyButtonProps): React.JSX.Element {
     // promise.
     writeClipboard(textToCopy).then(
       () => {
-        setOutcome('copied')
+        report('copied')
         onExport()
       },
-      () => setOutcome('failed'),
+      () => report('failed'),
     )
   }
   const linkClassName = variant ? undefined : styles['word']
@@ -89,7 +95,10 @@ export function CopyButton(props: CopyButtonProps): React.JSX.Element {
         </span>
       </Button>
       <VisuallyHidden>
-        <StatusRegion text={outcome === 'idle' ? '' : copyButtonLabels[outcome]()} />
+        <StatusRegion
+          text={outcome === 'idle' ? '' : copyButtonLabels[outcome]()}
+          announcementNumber={attempt?.announcementNumber}
+        />
       </VisuallyHidden>
     </>
   )

@@ -51,7 +51,7 @@ test('one click copies a link without free text, and Escape closes the note', as
   const page = await openPage({ at: 'high-availability', config: plain })
   const note = await share(page)
   expect(open(await copied())).toMatchObject({ ok: true, config: { overrides: shop.overrides }, place: {} })
-  expect(within(note).getByRole('status').textContent).toBe('Link copied')
+  expect(within(note).getByRole('status').textContent.trim()).toBe('Link copied')
   expect(note.textContent).not.toMatch(/secret|password|address bar/i)
   expect(within(note).getByRole<HTMLInputElement>('textbox', { name: 'Link' }).value).toBe(
     await navigator.clipboard.readText(),
@@ -59,6 +59,22 @@ test('one click copies a link without free text, and Escape closes the note', as
   expect(document.activeElement?.textContent).toBe('Share')
   await page.user.keyboard('{Escape}')
   expect(screen.queryByRole('dialog')).toBeNull()
+})
+
+test.each([
+  { name: 'Copy link', announcement: 'Link copied' },
+  { name: 'Copy values.yaml', announcement: 'Copied' },
+])('each press of "$name" changes the announced text', async ({ name, announcement }) => {
+  const page = await openPage({ config: plain })
+  if (name === 'Copy link') await share(page)
+  const button = await screen.findByRole('button', { name })
+  const readAnnouncement = () =>
+    screen.getAllByRole('status').find(({ textContent }) => textContent.trim() === announcement)?.textContent
+  for (let press = 0; press < 3; press++) {
+    const lastText = readAnnouncement()
+    await page.user.click(button)
+    await waitFor(() => expect(readAnnouncement() ?? lastText).not.toBe(lastText))
+  }
 })
 
 const words = 'Open Sesame 42'
