@@ -35,6 +35,8 @@ export interface SetAssignment {
 export interface ParsedSet {
   readonly assignments: readonly SetAssignment[]
   readonly syntaxError: string | null
+  /** A variable in the place of whole settings or of a list index. The option is read only up to there. */
+  readonly unreadVariable?: string
 }
 
 /** Helm's own limit is 65536; a list of that length is a typo or an attack. */
@@ -52,29 +54,44 @@ const maxShownJsonLength = 40
 const integerPattern = /^(?:0|[-+]\d+|[1-9]\d*)$/
 /** Matches a JSON string, number or keyword, exactly at `lastIndex`. */
 const jsonScalarPattern = /\s*(?:"(?:\\.|[^"\\])*"|[^\s,"[\]{}]+)/y
-/** Matches `${…}`, `{{…}}` or `${{…}}`, exactly at `lastIndex`. */
-const variablePattern = /\$?\{\{[^{}]*\}\}|\$\{[^{}]*\}/y
+/** Matches `${…}`, `{{…}}`, `${{…}}` or the `$(NAME)` of Make, exactly at `lastIndex`. */
+const variablePattern = /\$?\{\{[^{}]*\}\}|\$\{[^{}]*\}|\$\([A-Z_]+\)/y
+/** Like `jsonScalarPattern`, but a variable is a part of the scalar, whichever characters it contains. */
+const scalarWithVariablesPattern = new RegExp(
+  String.raw`"(?:${variablePattern.source}|\\.|[^"\\])*"?|(?:${variablePattern.source}|[^\s,:"[\]{}])+`,
+  'y',
+)
 const leadingSeparatorPattern = /^\s*,?/
 
 interface Reader {
   readonly text: string
   readonly kind: SetOptionKind
+  readonly mayHaveVariables: boolean
   position: number
 }
 
 class SetSyntaxError extends Error {}
+/** Its message is the variable. */
+class UnreadVariableError extends Error {}
 
 /**
  * Reads the text after `--set`, `--set-json` and so on: `a.b=1,c[0]={x,y}`. Source: helm/helm, pkg/strvals;
  * the tests contain what Helm 4.1 made of each text.
+ * @param mayHaveVariables whether a shell or another tool fills in variables before Helm reads the text
  */
-export function parseSetOption(text: string, kind: SetOptionKind = 'auto'): ParsedSet {
+export function parseSetOption(
+  text: string,
+  kind: SetOptionKind = 'auto',
+  { mayHaveVariables = false } = {},
+): ParsedSet {
   const assignments: SetAssignment[] = []
-  const reader: Reader = { text, kind, position: 0 }
+  const reader: Reader = { text, kind, mayHaveVariables, position: 0 }
   try {
-    const isWholeJsonObject = kind === 'json' && /^\s*\{/.test(text)
+    const isWholeJsonObject =
+      kind === 'json' && /^\s*\{/.test(text) && !(mayHaveVariables && matchVariable(reader))
     if (isWholeJsonObject) {
-      const value = parseJson(text)
+      const value = parseJson(text, reader)
+      if (typeof value === 'string') throw new UnreadVariableError(value)
       return { assignments: [{ pathSegments: [], value }], syntaxError: null }
     }
     while (reader.position < text.length && assignments.length < maxAssignments) {
@@ -85,6 +102,8 @@ export function parseSetOption(text: string, kind: SetOptionKind = 'auto'): Pars
     const hasUnreadText = reader.position < text.length
     return { assignments, syntaxError: hasUnreadText ? t`there are too many settings` : null }
   } catch (error) {
+    if (error instanceof UnreadVariableError)
+      return { assignments, syntaxError: null, unreadVariable: error.message }
     if (!(error instanceof SetSyntaxError)) throw error
     return { assignments, syntaxError: error.message }
   }
@@ -100,7 +119,7 @@ function readToDelimiter(
 ): { readonly text: string; readonly delimiter: string | null } {
   let text = ''
   for (; reader.position < reader.text.length; reader.position++) {
-    const variable = delimiters.includes('.') ? matchVariable(reader) : ''
+    const variable = reader.mayHaveVariables || delimiters.includes('.') ? matchVariable(reader) : ''
     if (variable !== '') {
       text += variable
       reader.position += variable.length - 1
@@ -133,6 +152,8 @@ function readPath(reader: Reader): SetPath {
   while (path.length < maxPathLength) {
     const { text, delimiter } = readToDelimiter(reader, delimiters)
     // In `a[0].b`, no key stands between the `]` and the next delimiter.
+    const lacksValue = delimiter === null || delimiter === ','
+    if (lacksValue) throwIfVariable(text, reader)
     if (isAfterListIndex) {
       if (text !== '') throw new SetSyntaxError(t`there is text after a list index`)
     } else {
@@ -149,9 +170,15 @@ function readPath(reader: Reader): SetPath {
 
 function readListIndex(reader: Reader): number {
   const { text, delimiter } = readToDelimiter(reader, ']')
+  throwIfVariable(text, reader)
   const isValidIndex = delimiter !== null && /^\d+$/.test(text) && Number(text) <= maxListIndex
   if (!isValidIndex) throw new SetSyntaxError(t`${JSON.stringify(text)} is not a list index`)
   return Number(text)
+}
+
+function throwIfVariable(text: string, { mayHaveVariables }: Reader): void {
+  const variable = mayHaveVariables ? new RegExp(variablePattern.source).exec(text)?.[0] : undefined
+  if (variable !== undefined) throw new UnreadVariableError(variable)
 }
 
 function readValue(reader: Reader): Json {
@@ -161,7 +188,8 @@ function readValue(reader: Reader): Json {
     return text.slice(start)
   }
   if (kind === 'json') return readJson(reader)
-  if (text.charAt(start) === '{') return readList(reader)
+  const isVariable = reader.mayHaveVariables && matchVariable(reader) !== ''
+  if (text.charAt(start) === '{' && !isVariable) return readList(reader)
   return toTypedValue(readToDelimiter(reader, ',').text, kind)
 }
 
@@ -201,21 +229,25 @@ function toTypedValue(text: string, kind: SetOptionKind): Json {
 /** Reads exactly one JSON value. Helm reads the next setting right after it, with or without a comma. */
 function readJson(reader: Reader): Json {
   const { text, position: start } = reader
-  const end = findJsonValueEnd(text, start)
+  const end = findJsonValueEnd(
+    text,
+    start,
+    reader.mayHaveVariables ? scalarWithVariablesPattern : jsonScalarPattern,
+  )
   const separator = leadingSeparatorPattern.exec(text.slice(end))?.[0] ?? ''
   reader.position = end + separator.length
   const jsonText = text.slice(start, end)
-  return jsonText.trim() === '' ? null : parseJson(jsonText)
+  return jsonText.trim() === '' ? null : parseJson(jsonText, reader)
 }
 
 /** Finds the end of the JSON value at `start` by counting its brackets. It does not validate the value. */
-function findJsonValueEnd(text: string, start: number): number {
+function findJsonValueEnd(text: string, start: number, scalarPattern: RegExp): number {
   let openBracketCount = 0
   let end = start
   while (end < text.length) {
     // A scalar is skipped as a whole, so that brackets inside strings do not count.
-    jsonScalarPattern.lastIndex = end
-    const scalar = jsonScalarPattern.exec(text)?.[0]
+    scalarPattern.lastIndex = end
+    const scalar = scalarPattern.exec(text)?.[0]
     if (scalar === undefined) {
       const character = text.charAt(end)
       if (character === ',' && openBracketCount === 0) return end
@@ -231,16 +263,47 @@ function findJsonValueEnd(text: string, start: number): number {
   return end
 }
 
-function parseJson(text: string): Json {
-  let value: Json
-  try {
-    value = JSON.parse(text) as Json
-  } catch {
+function parseJson(text: string, { mayHaveVariables }: Reader): Json {
+  let value = tryParseJson(text)
+  if (value === undefined && mayHaveVariables) value = parseJsonWithVariables(text)
+  if (value === undefined)
     throw new SetSyntaxError(t`${JSON.stringify(text.slice(0, maxShownJsonLength))} is not valid JSON`)
-  }
   const exceededLimit = describeExceededValueLimit(value)
   if (exceededLimit !== null) throw new SetSyntaxError(exceededLimit)
   return value
+}
+
+function tryParseJson(text: string): Json | undefined {
+  try {
+    return JSON.parse(text) as Json
+  } catch {
+    return undefined
+  }
+}
+
+/**
+ * Reads `{"a": ${A}}` as if the variable were in quotes. If variables supply whole entries, as in
+ * `{${PAIRS}}`, the first one stands for the whole value. Returns undefined if the JSON is broken anyway.
+ */
+function parseJsonWithVariables(text: string): Json | undefined {
+  const variables: string[] = []
+  const replaceVariables = (replace: (word: string) => string): Json | undefined =>
+    tryParseJson(
+      text.replaceAll(new RegExp(scalarWithVariablesPattern.source, 'g'), (word) => {
+        // A command can contain quotes.
+        if (word.startsWith('"'))
+          return word.replaceAll(new RegExp(variablePattern.source, 'g'), (variable) =>
+            variable.replaceAll(/["\\]/g, ''),
+          )
+        if (!new RegExp(variablePattern.source).test(word)) return word
+        variables.push(word)
+        return replace(word)
+      }),
+    )
+  const value = replaceVariables((word) => JSON.stringify(word))
+  if (value !== undefined) return value
+  const isValid = ['"":0', ''].some((entries) => replaceVariables(() => entries) !== undefined)
+  return isValid ? variables[0] : undefined
 }
 
 /**

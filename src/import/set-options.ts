@@ -11,6 +11,7 @@ import {
   type SetOption,
 } from './helm-set.ts'
 import type { ImportNote } from './result.ts'
+import { createUnknownArgumentsNote } from './commands/command-options.ts'
 
 // Builds Helm's `--set` options from the fields of other tools, and applies such options to values. An option
 // such as `a=1,b=2` consists of one or more assignments.
@@ -83,13 +84,16 @@ export function applySetOptions(
   const notes: ImportNote[] = []
   let values = baseValues
   for (const { kind, text } of options.slice(0, maxOptions)) {
-    const { assignments, syntaxError } = parseSetOption(text, kind)
+    const { assignments, syntaxError, unreadVariable } = parseSetOption(text, kind, {
+      mayHaveVariables: true,
+    })
     for (const assignment of assignments) {
       const value = kind === 'file' ? readAssignedFiles(assignment, readFileText, notes) : assignment.value
       const updatedValues = applySetAssignment(values, { ...assignment, value })
       if (updatedValues) values = updatedValues
       else notes.push(createRejectedAssignmentNote(assignment))
     }
+    if (unreadVariable !== undefined) notes.push(createUnknownArgumentsNote(unreadVariable))
     if (syntaxError !== null) {
       const shownOption = JSON.stringify(text.slice(0, maxShownOptionLength))
       notes.push(

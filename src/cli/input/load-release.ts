@@ -97,6 +97,8 @@ export interface LoadedRelease {
     values: JsonObject,
   ) => Promise<TextWithNewValues | null>
   readonly chart: LoadedChart
+  /** Neither the options nor the files name a chart that we have. */
+  readonly isChartAssumed: boolean
   /** The chart version, if only the header states it. */
   readonly versionFromHeader: string | undefined
   readonly release: NameAndNamespace
@@ -157,6 +159,7 @@ export async function loadRelease(
     importResult,
     rewriteValuesInFile: createFileRewriter(vclusterFiles[0] ?? emptyValuesFile, importOptions),
     chart,
+    isChartAssumed: !hasChartOption && importResult.ok && importResult.declaredChart === null,
     versionFromHeader: reportVersionFromHeader(io, vclusterFiles, importResult),
     ...resolveNames(input, importResult, defaultNames),
   }

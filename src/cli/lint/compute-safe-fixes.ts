@@ -79,6 +79,7 @@ export function buildFixDeriveOptions(inputs: FixInputs): DeriveOptions {
     hasVclusterPlatform: importResult.kind === 'platform',
     convertedFromDistro: importResult.convertedFromDistro,
     missingChartVersion: importResult.missingChartVersion,
+    isChartAssumed: inputs.isChartAssumed,
     team: buildTeamPolicyForRelease(importResult, inputs),
   }
 }

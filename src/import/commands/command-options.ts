@@ -59,10 +59,6 @@ const falseValuePattern = /^(?:false|f|0)$/i
 /** Matches the typographic dash in `–version`. */
 const dashBeforeLongNamePattern = /^[–—]-?(?=\w\w)/
 const leadingDashPattern = /^[–—]/
-/** Matches the start of an assignment of a list, such as `hosts={` in `--set hosts={a,b}`. */
-const listAssignmentPattern = /^[^=]*=\{/
-/** Matches a shell variable such as `${ip}`. */
-const bracedVariablePattern = /(?<upToClosingBrace>\$\{\w+)\}/g
 /** Matches the placeholder for what a script appends under a condition: `${--wait}` or `${$FLAGS}`. */
 const conditionalArgumentsPattern = /^\$\{(?<words>-[^}]*|\$\w[^}]*)\}$/
 
@@ -143,20 +139,9 @@ export function hasUnreproducibleOption(options: ParsedCommandOptions): boolean 
 
 /** Lists `--set`, `--set-string` and the like, grouped by kind. */
 export function collectSetOptions(options: ParsedCommandOptions): readonly SetOption[] {
-  const setOptions: SetOption[] = []
-  for (const [optionName, kind] of Object.entries(setKindsByOptionName)) {
-    const canContainList = optionName === 'set' || optionName === 'set-string'
-    for (const text of options.listValues(optionName)) {
-      setOptions.push({ kind, text: canContainList ? escapeVariableBracesInList(text) : text })
-    }
-  }
-  return setOptions
-}
-
-/** Turns `hosts={${ip}}` into `hosts={${ip\}}`, so that the brace of the variable does not end the list. */
-function escapeVariableBracesInList(text: string): string {
-  if (!listAssignmentPattern.test(text)) return text
-  return text.replaceAll(bracedVariablePattern, String.raw`$<upToClosingBrace>\}`)
+  return Object.entries(setKindsByOptionName).flatMap(([optionName, kind]) =>
+    options.listValues(optionName).map((text) => ({ kind, text })),
+  )
 }
 
 /** Creates the note for a shell variable among the arguments, such as `${FLAGS}`. */

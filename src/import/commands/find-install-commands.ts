@@ -1,6 +1,7 @@
 import { parseInstallCommand } from './command.ts'
 import { extractInlineCode } from '../shell/command-lines.ts'
 import type { FoundCommand } from './command-release.ts'
+import { createChartDownloadLookup } from './downloaded-charts.ts'
 import type { FileWrite } from '../shell/inline-files.ts'
 import { detectOtherLanguage } from '../notes/other-language.ts'
 import { findShellCommands, type ShellCommand } from '../shell/shell.ts'
@@ -73,14 +74,18 @@ function findDownloadedCliVersion({ text, getLineVariables }: SearchedScript): s
  */
 function pickInstallCommands(
   shellCommands: readonly ShellCommand[],
-  { inlineFiles, installsVcluster }: SearchedScript,
+  { text, getLineVariables, inlineFiles, installsVcluster }: SearchedScript,
   cliVersion: string | null,
 ): readonly FoundCommand[] {
   const printedLineIndexes = collectLineIndexes(inlineFiles.filter((inlineFile) => inlineFile.isOnlyPrinted))
+  const findChartDownload = createChartDownloadLookup(text, getLineVariables)
   const commands: FoundCommand[] = []
   for (const shellCommand of shellCommands) {
     if (printedLineIndexes.has(shellCommand.firstLineIndex)) continue
-    const installCommand = parseInstallCommand(shellCommand, cliVersion, installsVcluster)
+    const words = shellCommand.words.map(
+      (word) => findChartDownload(word, shellCommand.firstLineIndex) ?? word,
+    )
+    const installCommand = parseInstallCommand({ ...shellCommand, words }, cliVersion, installsVcluster)
     if (installCommand) commands.push({ ...shellCommand, ...installCommand })
   }
   return commands

@@ -1,8 +1,13 @@
 import { t } from '../../i18n/index.ts'
 import type { Json, JsonObject, Path } from '../../core/text/json.ts'
-import { getAtPath, read } from '../../core/text/values/tree.ts'
-import { buildPostRendererNote, readNonEmptyText } from '../found-release.ts'
-import { type ImportNote, createNotIncludedNote } from '../result.ts'
+import {
+  findPlaceholderPaths,
+  getPlaceholderSection,
+  isPatchPlaceholder,
+} from '../../core/text/values/placeholders.ts'
+import { formatPath, getAtPath, read } from '../../core/text/values/tree.ts'
+import { buildPostRendererNote } from '../found-release.ts'
+import { type ImportNote, createMissingValuesNote, createNotIncludedNote } from '../result.ts'
 
 // Some tools change a release after they have read its values. The import does not apply those changes. This
 // file builds the messages, called "import notes", that tell the user so.
@@ -18,8 +23,8 @@ export function listManifestPatchNotes(release: JsonObject): readonly ImportNote
 }
 
 /** Returns a note if Rancher Fleet or Crossplane overrides the values in a parsed YAML document. */
-export function listLaterOverrideNotes(documentValue: Json): readonly ImportNote[] {
-  const note = findRancherFleetNote(documentValue) ?? findCrossplaneNote(documentValue)
+export function listLaterOverrideNotes(documentValue: Json, releaseMap: JsonObject): readonly ImportNote[] {
+  const note = findRancherFleetNote(documentValue) ?? findCrossplaneNote(releaseMap)
   return note ? [note] : []
 }
 
@@ -36,27 +41,21 @@ function findRancherFleetNote(documentValue: Json): ImportNote | null {
   return createNotIncludedNote(message, targetListPath)
 }
 
-/**
- * Matches the destination of a Crossplane patch in JSON text. For the destination
- * `spec.forProvider.values.a.b`, the group `field` is `a.b`. For `spec.forProvider.set[0]`, the group is
- * `set[0]`.
- */
-const compositionPatchPattern = /"toFieldPath":"spec\.forProvider\.(?:values\.|(?=set))(?<field>[^"]*)"/g
-
 const maxShownPatchedFields = 9
 
-/**
- * Returns a note if the document is a Crossplane Composition with patches of the values. A Composition is a
- * template for releases, and its patches fill in other values for each release.
- */
-function findCrossplaneNote(documentValue: Json): ImportNote | null {
-  if (readNonEmptyText(documentValue, ['kind']) !== 'Composition') return null
-  // Searching the JSON text finds the patches at any depth.
-  const patches = JSON.stringify(documentValue).matchAll(compositionPatchPattern)
-  const patchedFields = Array.from(patches, (patch) => patch.groups?.['field'] ?? '')
+const listPatchedPaths = (value: Json): readonly Path[] =>
+  findPlaceholderPaths(value).filter((path) => isPatchPlaceholder(getAtPath(value, path)))
+
+/** Returns a note if Crossplane patches the values. Those fields already have placeholders. */
+function findCrossplaneNote({ values = {}, set = [] }: JsonObject): ImportNote | null {
+  const patchedFields = [
+    ...listPatchedPaths(values).map((path) => formatPath(getPlaceholderSection(path)) || 'values'),
+    ...listPatchedPaths(set).map(([index = '']) => read.string(set, [index, 'name']) || 'set'),
+  ]
   if (patchedFields.length === 0) return null
   const shownFields = patchedFields.slice(0, maxShownPatchedFields)
-  return createNotIncludedNote(
-    t`Patches of the Composition set other values, which are not read: ${shownFields.join(', ')}.`,
-  )
+  const message = t`Patches of the Composition set other values, which are not read: ${shownFields.join(', ')}.`
+  // Unlike a patched setting, a patched item of `set` or an addition to `values` can set anything.
+  const mayHideAnySetting = patchedFields.some((field) => field === 'set' || field === 'values')
+  return mayHideAnySetting ? createMissingValuesNote(message) : createNotIncludedNote(message)
 }

@@ -16,6 +16,7 @@ import { detectValuesFormat } from '../versions/values-format.ts'
 import { loadListedChart } from '../../core/chart/releases/load-listed.ts'
 import { describeRenamedSettings, listRenamedSettings } from '../../core/chart/legacy/renamed-settings.ts'
 import { legacyKeyRenames } from '../../core/chart/legacy/rows.ts'
+import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 
 // Explains the "unknown" keys of imported values, which are the keys that the target chart does not have.
 // Such a key belongs to another chart version, comes from the legacy format before 0.20, or is a typo.
@@ -50,7 +51,7 @@ export async function listUnknownKeyNotes(
   const visitedKeys = walkSettingKeys(values, knownSettings, isInTargetChart)
   const notes: ImportNote[] = []
   for (const key of visitedKeys) {
-    if (isInTargetChart(key)) continue
+    if (isInTargetChart(key) || hasExternalPlaceholder(key.path.at(-1))) continue
     if (notes.length === maxNotes) {
       notes.push({ kind: 'unknown', path: [], message: t`There are more unknown keys than listed here.` })
       break

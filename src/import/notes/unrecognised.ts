@@ -4,6 +4,7 @@ import type { SourceDocument } from '../../core/text/values/documents.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
 import { readNonEmptyText } from '../found-release.ts'
 import { isVclusterChart } from '../vcluster-chart-name.ts'
+import { isComposition } from '../objects/crossplane-patches.ts'
 import { findNestedSettingsPath } from '../objects/stray-values.ts'
 import { createImportFailure, type ImportFailure } from '../result.ts'
 import { splitNumberedLines } from '../../core/text/values/positions.ts'
@@ -44,6 +45,10 @@ function describeMissingValues(objects: readonly JsonObject[]): string {
     const shownPath = formatPath(settingsPath).slice(0, maxShownPathLength)
     return t`The settings of vCluster are in ${shownPath}, where they are not read. Copy that part into a file of its own.`
   }
+  if (
+    objects.some((object) => isComposition(object) && /vcluster/i.test(JSON.stringify(object['spec'] ?? '')))
+  )
+    return t`No vCluster release was found in this Composition. Resources that a function generates, as from a Go template or KCL, are not checked: use the output of "crossplane render".`
   const [firstObject] = objects
   if (!firstObject) return appendSupportedFormats(t`The text contains no map of settings.`)
   if (objects.length > 1)

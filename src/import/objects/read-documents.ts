@@ -5,6 +5,7 @@ import { parseYaml, getYamlErrorReason } from '../../core/text/values/yaml.ts'
 import { readNonEmptyText } from '../found-release.ts'
 import { createImportFailure, type ImportFailure } from '../result.ts'
 import { convertTemplateToYaml } from '../templates.ts'
+import { isCrossplaneObject, markPatchedFields } from './crossplane-patches.ts'
 
 // Parses the documents of a YAML text and finds the Kubernetes objects in them, including those nested in
 // other objects.
@@ -38,7 +39,7 @@ interface DocumentContents {
   readonly firstSyntaxFailure: ImportFailure | null
 }
 
-/** Real tools nest an object at most this many keys deep. */
+/** Real tools nest an object at most this many keys deep. Each object of Crossplane starts the count anew. */
 const maxNestedPathLength = 6
 const maxShownNameLength = 60
 /** Matches `kind: HelmRelease` at the start of a line. */
@@ -66,7 +67,7 @@ export function readDocuments(documents: readonly SourceDocument[]): DocumentCon
       continue
     }
     const document = { ...originalDocument, text }
-    const root = result.value
+    const root = markPatchedFields(result.value)
     parsedDocuments.push({ value: root, document })
     if (!isObject(root)) continue
     if (hasKindAndApiVersion(root)) {
@@ -101,12 +102,14 @@ function findNestedObjects(
   value: Json,
   path: Path,
   documentInfo: Pick<ObjectInDocument, 'document' | 'documentValue'>,
+  outerDepth = 0,
 ): readonly ObjectInDocument[] {
   if (typeof value !== 'object' || value === null) return []
+  const depth = isCrossplaneObject(value) ? 0 : outerDepth
   const nestedObjects =
-    path.length < maxNestedPathLength
+    depth < maxNestedPathLength
       ? Object.entries(value).flatMap(([key, child]) =>
-          findNestedObjects(child, [...path, key], documentInfo),
+          findNestedObjects(child, [...path, key], documentInfo, depth + 1),
         )
       : []
   if (!isObject(value) || !isSingleKubernetesObject(value, path)) return nestedObjects

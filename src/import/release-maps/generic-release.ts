@@ -1,11 +1,13 @@
 import { t } from '../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../core/text/json.ts'
+import { isPatchPlaceholder } from '../../core/text/values/placeholders.ts'
 import { getAtPath } from '../../core/text/values/tree.ts'
 import { type FoundRelease, keepLiteralNameAndNamespace, readNonEmptyText } from '../found-release.ts'
 import { applyHelmfileInheritance } from './helmfile.ts'
 import { describeHelmfileInputs } from './helmfile-inputs.ts'
 import { readHelmListItem, readHelmStatusOutput } from '../helm-output/helm-json-releases.ts'
 import { listLaterOverrideNotes, listManifestPatchNotes } from '../notes/later-change-notes.ts'
+import { isCrossplaneObject } from '../objects/crossplane-patches.ts'
 import type { ParsedDocument, ObjectInDocument } from '../objects/read-documents.ts'
 import { readReleaseMapValues, resolvePathOrValues } from './release-fields.ts'
 import {
@@ -27,7 +29,7 @@ import type { ChartTest } from '../vcluster-chart-name.ts'
 
 type ReleaseResult = FoundRelease | ImportFailure
 
-/** No real file nests a release more deeply. */
+/** No real file nests a release more deeply. Each object of Crossplane starts the count anew. */
 const maxSearchDepth = 10
 
 /**
@@ -39,8 +41,9 @@ export function findReleasesInYamlMaps(
   kubernetesObjects: readonly JsonObject[],
   installsVcluster?: ChartTest,
 ): readonly ReleaseResult[] {
-  const search = (value: Json, path: Path): readonly ReleaseResult[] => {
-    if (typeof value !== 'object' || value === null || path.length > maxSearchDepth) return []
+  const search = (value: Json, path: Path, outerDepth: number): readonly ReleaseResult[] => {
+    if (typeof value !== 'object' || value === null || outerDepth > maxSearchDepth) return []
+    const depth = isCrossplaneObject(value) ? 0 : outerDepth
     if (isObject(value)) {
       // A candidate is a map with its place. `document` has the text of the document, and `documentValue` is
       // that text after parsing.
@@ -57,9 +60,9 @@ export function findReleasesInYamlMaps(
     const shouldSkipTemplates = path.length === 0 && isHelmfile(documentValue)
     return Object.entries(value)
       .filter(([key]) => !shouldSkipTemplates || key !== 'templates')
-      .flatMap(([key, child]) => search(child, [...path, key]))
+      .flatMap(([key, child]) => search(child, [...path, key], depth + 1))
   }
-  return search(documentValue, [])
+  return search(documentValue, [], 0)
 }
 
 function isHelmfile(documentValue: Json): boolean {
@@ -91,14 +94,17 @@ function readReleaseMap(
   return buildRelease(candidate, {
     layers: hasInheritedFields ? copyMainValuesIntoLayers(layers, releaseMap) : layers,
     kind: 'helm-chart',
-    title: name ? t`Release ${name} of the chart ${chart.name}` : t`A release of the chart ${chart.name}`,
+    title:
+      name && !isPatchPlaceholder(name)
+        ? t`Release ${name} of the chart ${chart.name}`
+        : t`A release of the chart ${chart.name}`,
     chart: { ...chart, versionSource: t`the version next to the chart` },
     release: keepLiteralNameAndNamespace(name, namespace),
     // Kustomize runs Helm only to render the chart.
     ...(isKustomizeChart(candidate) && { installer: { tool: 'helm', isRendered: true } }),
     notes: [
       ...releaseValues.notes,
-      ...listLaterOverrideNotes(documentValue),
+      ...listLaterOverrideNotes(documentValue, releaseMap),
       ...listManifestPatchNotes(releaseMap),
     ],
     valuesSourceObjects: releaseValues.usedObjects,

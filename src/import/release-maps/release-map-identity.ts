@@ -1,8 +1,9 @@
 import { isObject, type Json, type JsonObject } from '../../core/text/json.ts'
+import { isPatchPlaceholder } from '../../core/text/values/placeholders.ts'
 import { getAtPath } from '../../core/text/values/tree.ts'
 import { readNonEmptyText, readVersionText } from '../found-release.ts'
 import type { ObjectInDocument } from '../objects/read-documents.ts'
-import { type ChartTest, isVclusterChart } from '../vcluster-chart-name.ts'
+import { type ChartTest, isLoftChartRepository, isVclusterChart } from '../vcluster-chart-name.ts'
 
 // Reads the chart, name and namespace of a release from a "release map". That is the map in which a tool such
 // as Helmfile or Kustomize describes a release.
@@ -70,7 +71,10 @@ export function findVclusterChart(releaseMap: JsonObject, installsVcluster?: Cha
 
   // 3. Other tools write `{ chart: { name: vcluster } }`, with the version inside or beside the map of the
   //    chart.
-  const chart = readVclusterChart(chartMap, nameFields)
+  // A patch may fill in the name. In the repository of Loft, it then probably stands for vCluster.
+  const isLoftChart = isLoftChartRepository(readNonEmptyText(chartMap, ['repository']) ?? '')
+  const hasPatchedName = isLoftChart && isPatchPlaceholder(chartMap['name'])
+  const chart = readVclusterChart(hasPatchedName ? { ...chartMap, name: 'vcluster' } : chartMap, nameFields)
   return chart && { name: chart.name, version: chart.version ?? readVersion(releaseMap) }
 }
 
@@ -94,16 +98,15 @@ export function readNamespace(releaseMap: JsonObject, documentValue: Json): stri
 }
 
 export function readReleaseName(releaseMap: JsonObject, mapInDocument: ObjectInDocument): string | null {
-  const { documentValue } = mapInDocument
-  const isCrossplane = readNonEmptyText(documentValue, ['kind']) === 'Release'
-  if (isCrossplane) {
+  const { documentValue, path } = mapInDocument
+  // The release map of Crossplane is `spec.forProvider` of a Release, which may be inside another object.
+  const owner = getAtPath(documentValue, path.slice(0, -2)) ?? null
+  if (readNonEmptyText(owner, ['kind']) === 'Release') {
     // The external name is that of an existing release which Crossplane takes over.
-    const externalName = readNonEmptyText(documentValue, [
-      'metadata',
-      'annotations',
-      'crossplane.io/external-name',
-    ])
-    return externalName ?? readNonEmptyText(documentValue, ['metadata', 'name'])
+    const externalName = readNonEmptyText(owner, ['metadata', 'annotations', 'crossplane.io/external-name'])
+    // Crossplane generates the name of a resource that a Composition creates.
+    const isComposed = path.at(-3) === 'base'
+    return externalName ?? (isComposed ? null : readNonEmptyText(owner, ['metadata', 'name']))
   }
   const nameFields = hasKustomizeStyle(releaseMap) ? releaseNameFields : [...releaseNameFields, 'name']
   return readFirstText(releaseMap, nameFields) ?? readDevSpaceDeploymentName(mapInDocument)

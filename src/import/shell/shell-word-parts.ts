@@ -11,10 +11,13 @@ const substitutionSource = String.raw`\$\((?:[^()\n]|\([^()\n]*\))*\)`
 /** Matches `${NAME}`, with one level of nesting. */
 const bracedVariableSource = String.raw`\$\{(?:[^{}\n]|\{[^{}\n]*\})*\}`
 
+/** Matches text in double quotes. A command in it can have quotes of its own: `"$(cat "$FILE")"`. */
+const doubleQuotedContentSource = String.raw`(?:\\.|${substitutionSource}|(?!${substitutionSource})[^"\\])*`
+
 /** Matches one part of a word. The alternatives are tried in this order. */
 export const wordPartSource = [
   templateTagSource,
-  /"(?:\\.|[^"\\])*"/.source, // `"text"`
+  `"${doubleQuotedContentSource}"`, // `"text"`
   /'[^']*'/.source, // `'text'`
   /\\[^\r\n]/.source, // an escaped character
   substitutionSource,
@@ -51,7 +54,7 @@ interface QuotingSegment {
  */
 const quotingSegmentPattern = new RegExp(
   [
-    String.raw`"(?<doubleQuoted>(?:\\.|${bracedVariableSource}|[^"\\])*)"`,
+    String.raw`"(?<doubleQuoted>(?:\\.|${bracedVariableSource}|${substitutionSource}|(?!${substitutionSource})[^"\\])*)"`,
     "'(?<singleQuoted>[^']*)'",
     String.raw`\\(?<escapedCharacter>.)`,
     String.raw`(?<unquoted>(?:${templateTagSource}|${bracedVariableSource}|${substitutionSource}|[^"'\\])+)`,

@@ -4,7 +4,7 @@ import { compareSeverity } from '../../cluster/topology/severity.ts'
 import { deriveTopology } from '../../cluster/topology/topology.ts'
 import { valuesImpliedByDeploymentMode } from '../../cluster/topology/without-host.ts'
 import { parseMinorNumber, isChartPackageId } from '../../text/formats/minor.ts'
-import type { Path } from '../../text/json.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
 import { computeEffectiveValues } from '../../text/values/coalesce.ts'
 import { PathSet } from '../../text/values/path-set.ts'
 import {
@@ -23,9 +23,11 @@ import { legacyValuesFormatRule } from '../rules/values/legacy-format.ts'
 import { requireConfirmationIfUnsafe } from './fix-safety.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { isInMissingPath } from '../../chart/catalog/missing-settings.ts'
-import { getAtPath, isSameJson } from '../../text/values/tree.ts'
+import { getAtPath, isPathPrefix, isSameJson } from '../../text/values/tree.ts'
 import { softenIfTaintsAreGuessed } from './guessed-taints.ts'
 import { applyEditToValues } from '../../apply.ts'
+import { expandShortForms, listShortForms } from './short-forms.ts'
+import { listVariantsOfUnknownValues } from './unknown-values.ts'
 
 // The rule engine. It runs the rules on a configuration, drops the findings that are redundant or uncertain,
 // and verifies the fixes of the remaining findings. A "placeholder" is a value that another tool fills in
@@ -35,12 +37,58 @@ import { applyEditToValues } from '../../apply.ts'
 export function runRules(input: RuleInput, selectedRules: readonly Rule[] = rules): readonly Finding[] {
   const context = buildRuleContext(input)
   const placeholderPaths = new PathSet(context.placeholderPaths)
+  const variantContexts = buildVariantContexts(context)
   const certainFindings = filterApplicableRules(selectedRules, input)
-    .flatMap((rule) => softenIfTaintsAreGuessed(runSingleRule(rule, context), rule, context))
+    .flatMap((rule) =>
+      softenIfTaintsAreGuessed(runInAllVariants(rule, context, variantContexts), rule, context),
+    )
     .filter((finding) => holdsDespitePlaceholders(finding, placeholderPaths))
     .filter((finding) => !restsOnMissingSetting(finding, input))
+    .flatMap((finding) => deferToShortForms(finding, context))
   const relevantFindings = dropUncleanFixes(removeIrrelevantFindings(certainFindings, input), input)
   return verifyFixes(relevantFindings, context, placeholderPaths).toSorted(compareSeverity)
+}
+
+const countRejections = ({ schemaRejections = [], renderedChart }: RuleInput): number =>
+  schemaRejections.length + (renderedChart?.rejection ? 1 : 0)
+
+/** A variant that Helm rejects proves nothing, because many rules are silent without manifests. */
+function buildVariantContexts(context: RuleContext): readonly RuleContext[] {
+  return listVariantsOfUnknownValues(context)
+    .flatMap((overrides) => context.buildInputForOverrides?.(overrides) ?? [])
+    .filter((variant) => countRejections(variant) <= countRejections(context))
+    .map((variant) => ({ ...buildRuleContext(variant), placeholderPaths: context.placeholderPaths }))
+}
+
+/** Returns the findings of a rule that it also reports for other values of the placeholders. */
+function runInAllVariants(
+  rule: Rule,
+  context: RuleContext,
+  variantContexts: readonly RuleContext[],
+): readonly Finding[] {
+  let findings = runSingleRule(rule, context)
+  // The schema judges each value alone, and a variant lacks the keys that have placeholders.
+  if (rule.traits?.isSchemaViolation) return findings
+  for (const variantContext of variantContexts) {
+    if (findings.length === 0) break
+    const faultKeys = new Set(runSingleRule(rule, variantContext).map(formatFaultKey))
+    findings = findings.filter((finding) => faultKeys.has(formatFaultKey(finding)))
+  }
+  return findings
+}
+
+/**
+ * The section of a short form is not in the file yet. Findings within it wait until it is, and no other fix
+ * may write there, because that would replace the short form and lose its meaning.
+ */
+function deferToShortForms(finding: Finding, { shortForms }: RuleContext): readonly Finding[] {
+  if (shortForms.length === 0 || finding.rule === 'value-refused') return [finding]
+  const isInShortForm = (path: Path): boolean => shortForms.some((form) => isPathPrefix(form.path, path))
+  if (isInShortForm(finding.paths[0] ?? [])) return []
+  const fixes = listFixes(finding).filter(
+    ({ patch }) => !patch.edits?.some(({ path }) => isInShortForm(path)),
+  )
+  return [replaceFixes(finding, fixes)]
 }
 
 const cleanFixRuleIds = new Set(rules.filter((rule) => rule.offersOnlyCleanFixes).map(({ id }) => id))
@@ -74,7 +122,17 @@ const formatFaultKey = ({ rule, paths, message }: Finding): string =>
 
 function buildRuleContext(input: RuleInput): RuleContext {
   const placeholderPaths = findPlaceholderPaths(input.overrides).filter((path) => !isRenderedByChart(path))
-  const literalInput = placeholderPaths.length > 0 ? resetPlaceholdersToDefaults(input) : input
+  // The schema is checked against the values as they were given, before the adjustments below.
+  const schemaRejections = input.schemaRejections ?? validateValues(input.catalog, input.values)
+  const shortForms = listShortForms(input.catalog, input.overrides, schemaRejections)
+  let literalInput = input
+  if (placeholderPaths.length > 0 || shortForms.length > 0) {
+    const expandedOverrides = expandShortForms(input.overrides, shortForms)
+    literalInput = replaceOverrides(
+      input,
+      removePlaceholders(expandedOverrides, { shouldKeepListItems: true }),
+    )
+  }
   // Standalone and Docker set some values themselves, such as `privateNodes.enabled`.
   const values = input.deploymentMode
     ? computeEffectiveValues(literalInput.values, valuesImpliedByDeploymentMode)
@@ -82,8 +140,8 @@ function buildRuleContext(input: RuleInput): RuleContext {
   return {
     ...literalInput,
     values,
-    // The schema is checked against the values as they were given, before the adjustments above.
-    schemaRejections: input.schemaRejections ?? validateValues(input.catalog, input.values),
+    schemaRejections,
+    shortForms,
     chartMinor: parseMinorNumber(input.catalog.minor) ?? 0,
     runningCluster: buildRunningClusterValues(input),
     placeholderPaths,
@@ -91,12 +149,11 @@ function buildRuleContext(input: RuleInput): RuleContext {
 }
 
 /**
- * Removes the placeholders from the overrides, so that rules see the chart defaults there. The overrides with
- * their placeholders remain available as `overridesAsWritten`, so that fixes do not overwrite a placeholder.
+ * Rules see chart defaults in place of placeholders, and sections in place of short forms. The original
+ * overrides remain available as `overridesAsWritten`, so that fixes do not overwrite a placeholder.
  */
-function resetPlaceholdersToDefaults(input: RuleInput): RuleInput {
+function replaceOverrides(input: RuleInput, overrides: JsonObject): RuleInput {
   const { catalog } = input
-  const overrides = removePlaceholders(input.overrides, { shouldKeepListItems: true })
   const values = computeEffectiveValues(catalog.defaults, overrides)
   return {
     // This comes before the spread, so that an `overridesAsWritten` in the input wins.

@@ -13,6 +13,7 @@ import type { ScalarSpellingFinder } from '../../text/values/scalar-spelling.ts'
 import type { KubernetesTypeProblemFinder } from '../language/rejected-values.ts'
 import type { RequiredHostObject } from '../../cluster/needs/check.ts'
 import type { ValueToFill } from '../values-to-fill.ts'
+import type { ShortForm } from './short-forms.ts'
 import type { RuleId } from './rule-ids.ts'
 import type { OutageScope } from '../../cluster/failures/outage.ts'
 import type { InstallationModel } from '../../cluster/failures/installation.ts'
@@ -118,6 +119,8 @@ interface RuleTraits {
   readonly judgesConvertedValues?: true
   /** A network policy drops this traffic, so programs see only a timeout. */
   readonly causesTimeouts?: true
+  /** Its findings depend on the chart version. With an assumed one, they say so, and are not errors. */
+  readonly restsOnChartVersion?: true
   /** It would count running pods twice, so a plan judges the host's limits by its effects instead. */
   readonly assumesNewInstallation?: true
   /** A plan adds no step for it: at all, or for a version that runs only briefly on the way. */
@@ -259,6 +262,8 @@ export type ConfigField =
   | 'cluster.zones'
   | 'cluster.licence'
 
+export type AssumedInput = 'name' | 'purpose' | 'chart'
+
 /** The configuration to check, and what the caller knows about its environment. */
 export interface RuleInput {
   // The values, and what is known about the file that contains them.
@@ -316,7 +321,9 @@ export interface RuleInput {
   /**
    * The inputs that the user did not state, and that are therefore only assumed. `name` is the release name.
    */
-  readonly assumedInputs?: readonly ('name' | 'purpose')[]
+  readonly assumedInputs?: readonly AssumedInput[]
+  /** The version that the values are for, if its package is missing and `catalog` stands in. */
+  readonly missingChartVersion?: string | undefined
   /** Standalone or Docker, which have no host cluster. Missing if the control plane runs as pods. */
   readonly deploymentMode?: DeploymentMode
   /** Facts about the host cluster, parsed from kubectl output. */
@@ -366,6 +373,8 @@ export interface RuleContext extends RuleInput {
    * runs. In `values`, these settings have their chart defaults.
    */
   readonly placeholderPaths: readonly Path[]
+  /** Values such as `ingresses: true`. In `values` and `overrides`, they are the sections that they mean. */
+  readonly shortForms: readonly ShortForm[]
   /** Null for a new installation. */
   readonly runningCluster: RunningClusterValues | null
 }

@@ -1,7 +1,7 @@
 import { t, translate } from '../../../i18n/index.ts'
 import { valuePaths } from '../../cluster/topology/paths.ts'
 import type { Severity } from '../../cluster/topology/severity.ts'
-import { parseMinorNumber } from '../../text/formats/minor.ts'
+import { formatChartVersion, parseMinorNumber } from '../../text/formats/minor.ts'
 import { memoizePerObject } from '../../text/memoize-per-object.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { isPathPrefix } from '../../text/values/tree.ts'
@@ -56,8 +56,18 @@ export function runSingleRule(rule: Rule, context: RuleContext): readonly Findin
     const title = rawFinding.title ?? ruleFields.title
     const severityFields = chooseSeverity(rawFinding, severityBasis)
     const stops = resolveStops({ ...rawFinding, ...severityFields }, rule, context)
-    return { ...findingFields, ...ruleFields, title, ...severityFields, ...(stops && { stops }) }
+    const finding = { ...findingFields, ...ruleFields, title, ...severityFields, ...(stops && { stops }) }
+    return context.assumedInputs?.includes('chart') ? admitAssumedChart(finding, rule, context) : finding
   })
+}
+
+/** A finding about the chart version, or of a rule for older charts only, may be false for the real chart. */
+function admitAssumedChart(finding: Finding, { traits, versions }: Rule, { catalog }: RuleContext): Finding {
+  const isAboutVersion = traits?.restsOnChartVersion === true || finding.configField === 'chart'
+  if (!isAboutVersion && versions?.to === undefined) return finding
+  const message = `${finding.message} ${t`Chart ${formatChartVersion(catalog.minor)} is only assumed.`}`
+  if (!isAboutVersion || finding.severity !== 'error') return { ...finding, message }
+  return { ...finding, message, severity: 'warning', stops: 'nothing' }
 }
 
 function isConfirmed({ clearedByCheckId }: RawFinding, { isCheckConfirmed }: RuleContext): boolean {

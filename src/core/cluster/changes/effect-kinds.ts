@@ -306,6 +306,9 @@ const kindsByGroup = {
     ),
     'minors-skipped': warning(() => t`Only upgrades by one minor version are tested.`, 'one-minor-at-a-time'),
     'upgrade-not-checked': warning(() => t`Only the effects that follow from the manifests are checked.`),
+    'value-not-checked': warning(
+      () => t`The effect is not checked: it depends on a value that another tool fills in.`,
+    ),
     'setting-dropped': warning(() => t`A version on the way lacks a setting, so its feature is off there.`),
     'patch-first': info(() => t`etcd gets a late 3.5 release first, which 3.6 requires.`),
     'etcd-minor': info(

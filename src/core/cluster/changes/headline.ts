@@ -159,12 +159,14 @@ export function buildChangeHeadline(
   const damageCount = rows.filter(({ group }) => group === damageGroup).length
   if (damageCount > 0) return { ...describeDamage(damageCount, effects), detail }
   const rejectedCount = rows.filter(({ group }) => group === rejectedGroup).length
+  const seriousTitle = findSeriousConsequenceTitle(rows, effects)
+  if (rejectedCount === 0 && seriousTitle === null && hasEffect(effects, 'value-not-checked'))
+    return { title: t`Not fully checked`, shortTitle: t`Not fully checked`, detail }
   const title =
     rejectedCount > 0
       ? describeRejections(rejectedCount, effects)
-      : (findSeriousConsequenceTitle(rows, effects) ??
-        describeRestarts(effects, upgradeCount, { doesBackupStopApi }))
-  if (rejectedCount === 0 && hasEffect(effects, 'upgrade-not-checked'))
+      : (seriousTitle ?? describeRestarts(effects, upgradeCount, { doesBackupStopApi }))
+  if (rejectedCount === 0 && hasEffect(effects, 'upgrade-not-checked', 'value-not-checked'))
     return { title: `${t`Not fully checked`}. ${title}`, shortTitle: t`Not fully checked`, detail }
   return { title, shortTitle: title, detail }
 }

@@ -5,6 +5,7 @@ import { getReleaseNotesUrl, isNewerThanRules } from '../../chart/releases/resol
 import { compareMinors, toMinor } from '../../text/formats/minor.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import { getChartMinor, type RenderedRelease } from './rendered-release.ts'
+import { listUncheckedValuePaths } from './unchecked-values.ts'
 
 // The package of a newer minor version gives us its manifests, but not what its program does.
 
@@ -23,7 +24,11 @@ export function isUpgradeUnchecked(from: RenderedRelease, to: RenderedRelease): 
 
 /** Checks whether a change can do more than its effects say. */
 export function mayEffectsBeIncomplete(from: RenderedRelease, to: RenderedRelease): boolean {
-  return from.rejectedOriginal !== undefined || isUpgradeUnchecked(from, to)
+  return (
+    from.rejectedOriginal !== undefined ||
+    isUpgradeUnchecked(from, to) ||
+    listUncheckedValuePaths(from, to).length > 0
+  )
 }
 
 export function listUncheckedUpgradeEffects(

@@ -8,8 +8,8 @@ import { secretPlaceholder } from '../../text/values/placeholders.ts'
 
 // Tests of a value alone.
 
-/** Our stand-in for a value in a Secret or ConfigMap that is not among the files: `${Secret db, key url}`. */
-export const unreadValuePlaceholderRegexSource = String.raw`\$\{(?:Secret|ConfigMap) [\w ,./-]{1,600}\}`
+/** Our stand-in for a value that the files lack: `${Secret db, key url}`, `${patch 3fa2 from spec.size}`. */
+export const unreadValuePlaceholderRegexSource = String.raw`\$\{(?:Secret|ConfigMap|patch) [\w ,./-]{1,600}\}`
 const unreadValuePattern = new RegExp(`^${unreadValuePlaceholderRegexSource}$`)
 
 export const isUnreadValuePlaceholder = (text: string): boolean => unreadValuePattern.test(text)

@@ -90,6 +90,19 @@ export function findPlaceholderPaths(value: Json, path: Path = []): readonly Pat
   })
 }
 
+/** Returns the setting that a placeholder leaves open. As a key, it can add anything to the map around it. */
+export const getPlaceholderSection = (placeholderPath: Path): Path =>
+  hasExternalPlaceholder(placeholderPath.at(-1)) ? placeholderPath.slice(0, -1) : placeholderPath
+
+const patchPlaceholderStart = '${patch '
+
+/** Our stand-in for a field that Crossplane patches: `${patch 3fa2 from spec.size}`. */
+export const createPatchPlaceholder = (checksum: string, source: string): string =>
+  `${patchPlaceholderStart}${checksum} from ${source.replaceAll('[', '.').replaceAll(/[^\w./-]/g, '')}}`
+
+export const isPatchPlaceholder = (value: Json | undefined): boolean =>
+  typeof value === 'string' && value.startsWith(patchPlaceholderStart)
+
 /** `{{ … }}` in a `manifestsTemplate` is not a placeholder, because the chart renders it itself. */
 export function isRenderedByChart(path: Path): boolean {
   return path.at(-1) === 'manifestsTemplate'

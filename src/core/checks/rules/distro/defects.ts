@@ -24,7 +24,7 @@ const buildApiKeyOverrides = (namespace: string) => ({ external: { platform: { a
 /** Reports the known bugs that affect these values or this host cluster. */
 export const versionDefectRule: Rule = {
   id: 'version-defect',
-  traits: { isVersionBug: true, isReportedOnTheWay: true },
+  traits: { isVersionBug: true, isReportedOnTheWay: true, restsOnChartVersion: true },
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   title: 'Known defect of this version',

@@ -44,6 +44,7 @@ const supportSource = 'loft-sh/vcluster config/default_extra_values.go@v0.36.1'
 export const kubernetesVersionRules: readonly Rule[] = [
   {
     id: 'k8s-compat-untested',
+    traits: { restsOnChartVersion: true },
     severity: 'info',
     hiddenIfSeveralEnabled: 'distributions',
     title: 'Untested combination of Kubernetes versions',
@@ -137,6 +138,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
   },
   {
     id: 'k8s-version-unsupported',
+    traits: { restsOnChartVersion: true },
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     hiddenIfSeveralEnabled: 'distributions',

@@ -18,6 +18,7 @@ const contentSyncPath = splitDottedPath('sync.toHost.volumeSnapshotContents.enab
 export const volumeSnapshotRules: readonly Rule[] = [
   {
     id: 'volume-snapshot-keys-removed',
+    traits: { restsOnChartVersion: true },
     severity: 'error',
     versions: { from: '0.36' },
     hidesSameSettingFindingsOf: ['chart-refuses'],

@@ -41,6 +41,7 @@ const exampleRegistryPattern = /^[^/:]+\.example(?=[:/]|$)/
 export const imageRules: readonly Rule[] = [
   {
     id: 'image-deprecated',
+    traits: { restsOnChartVersion: true },
     severity: ({ chartMinor }) => (chartMinor >= firstMinorWithoutOldImage ? 'error' : 'info'),
     stops: 'its-pod',
     title: 'This image is no longer published',
@@ -86,14 +87,28 @@ export const imageRules: readonly Rule[] = [
     why: 'Probes, mounts and flags change between versions. Without a tag, the image always matches the chart.',
     docs: [chartHelpersSource],
     check(context) {
-      const { values, catalog } = context
+      const { values, catalog, missingChartVersion, assumedInputs } = context
+      const chartVersion = missingChartVersion ?? catalog.chartVersion
       if (getGitChart(context) === 'unknown') return []
       const tag = read.string(values, controlPlaneTagPath)
       // The installed patch release is unknown, so only minor versions are compared.
-      if (tag === '' || parseMinorNumber(tag) === parseMinorNumber(catalog.minor)) return []
+      if (tag === '' || parseMinorNumber(tag) === parseMinorNumber(missingChartVersion ?? catalog.minor))
+        return []
       // The rules `image-tag-v` and `image-tag-moving` report these tags.
       if (tag.startsWith('v') || tag === 'latest') return []
-      const message = t`The image is ${tag}, but the chart is ${catalog.chartVersion}.`
+      // Without the tag, a chart of unknown version would install an image of unknown version.
+      if (assumedInputs?.includes('chart') && missingChartVersion === undefined) {
+        const message = t`The image is ${tag}, and chart ${chartVersion} is only assumed. Whether the real chart matches is not checked.`
+        return [
+          {
+            paths: [controlPlaneTagPath],
+            title: t`Image and chart versions may differ`,
+            message,
+            ...offerTagOfChart(context, fix.toConfirm),
+          },
+        ]
+      }
+      const message = t`The image is ${tag}, but the chart is ${chartVersion}.`
       return [{ paths: [controlPlaneTagPath], message, ...offerTagOfChart(context, fix.safe) }]
     },
     examples: {
@@ -103,6 +118,7 @@ export const imageRules: readonly Rule[] = [
   },
   {
     id: 'image-tag-flux-digest',
+    traits: { restsOnChartVersion: true },
     severity: 'warning',
     title: 'Flux adds a digest to the image tag',
     why: 'Flux appends the digest of an OCIRepository to the chart version, and the chart uses its version as the image tag. A tag cannot contain a plus sign.',

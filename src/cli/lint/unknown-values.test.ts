@@ -1,0 +1,236 @@
+import { describe, expect, test } from 'vitest'
+import type { Json, JsonObject } from '../../core/index.ts'
+import { tryRun } from '../try-run.fixture.ts'
+
+const buildRelease = (values: JsonObject, version = '0.36.1'): JsonObject => ({
+  apiVersion: 'helm.crossplane.io/v1beta1',
+  kind: 'Release',
+  metadata: { name: 'elm' },
+  spec: { forProvider: { chart: { name: 'vcluster', version }, namespace: 'lab', values } },
+})
+
+const wrapInObject = (manifest: JsonObject, references: Json = []): JsonObject => ({
+  apiVersion: 'kubernetes.crossplane.io/v1alpha2',
+  kind: 'Object',
+  spec: { forProvider: { manifest }, references },
+})
+
+const buildComposition = (spec: JsonObject): string =>
+  JSON.stringify({ apiVersion: 'apiextensions.crossplane.io/v1', kind: 'Composition', spec }, null, 2)
+
+const buildPipeline = (...inputs: JsonObject[]): string =>
+  buildComposition({
+    pipeline: inputs.map((input) => ({
+      input: { apiVersion: 'pt.fn.crossplane.io/v1beta1', kind: 'Resources', ...input },
+    })),
+  })
+
+const patch = (field: string): JsonObject => ({
+  fromFieldPath: 'spec.wanted',
+  toFieldPath: `spec.forProvider.${field}`,
+})
+
+const compose = (base: JsonObject, ...patches: JsonObject[]): string =>
+  buildComposition({ resources: [{ name: 'cluster', base, patches }] })
+
+const listErrors = (report: string): readonly string[] => report.match(/(?<=:\d+ error )\S+/g) ?? []
+
+const dnsField = 'values.controlPlane.coredns.deployment.replicas'
+const dnsPatch = patch(dnsField)
+const dummyRelease = buildRelease({ controlPlane: { coredns: { deployment: { replicas: 'DUMMY' } } } })
+
+const etcdPatch = patch('values.controlPlane.backingStore.etcd.deploy.enabled')
+const buildReplicated = (enabled: boolean, memory = '4Gi'): JsonObject =>
+  buildRelease({
+    controlPlane: {
+      backingStore: { etcd: { deploy: { enabled } } },
+      statefulSet: { highAvailability: { replicas: 3 }, resources: { limits: { memory } } },
+    },
+  })
+
+describe('a field that Crossplane patches', () => {
+  test.each([
+    { name: 'the mode Resources', text: compose(dummyRelease, dnsPatch) },
+    { name: 'a combination', text: compose(dummyRelease, { ...dnsPatch, type: 'CombineFromEnvironment' }) },
+    {
+      name: 'a patch without a target',
+      text: compose(dummyRelease, { fromFieldPath: `spec.forProvider.${dnsField}` }),
+    },
+    { name: 'a map', text: compose(dummyRelease, patch('values[controlPlane].coredns'), patch('chart')) },
+    {
+      name: 'list items',
+      text: compose(
+        buildRelease({ controlPlane: { statefulSet: { env: [{ name: 'A', value: 1 }] } } }),
+        patch('values.controlPlane.statefulSet.env[*].value'),
+        patch('values.controlPlane.proxy.extraSANs[0]'),
+      ),
+    },
+    {
+      name: 'a patch set of a later step',
+      text: buildPipeline(
+        { resources: [{ name: 'cluster', base: dummyRelease }] },
+        {
+          patchSets: [{ name: 'dns', patches: [dnsPatch] }],
+          resources: [{ name: 'cluster', patches: [{ type: 'PatchSet', patchSetName: 'dns' }] }],
+        },
+      ),
+    },
+    {
+      name: 'a Release inside an Object',
+      text: buildPipeline({
+        resources: [
+          { base: wrapInObject(dummyRelease), patches: [patch(`manifest.spec.forProvider.${dnsField}`)] },
+        ],
+      }),
+    },
+    {
+      name: 'a reference of an Object',
+      text: JSON.stringify(
+        wrapInObject(dummyRelease, [{ ...dnsPatch, patchesFrom: { fieldPath: 'data.a' } }]),
+      ),
+    },
+    { name: 'the switch of the store', text: compose(buildReplicated(false), etcdPatch) },
+  ])('is not checked, and is not an error: $name', async ({ text }) => {
+    const files = { 'repo/c.yaml': text }
+    for (const path of ['repo/c.yaml', 'repo']) {
+      const report = await tryRun(['lint', path], files)
+      expect(report).toMatchObject({ code: 0, out: expect.stringMatching(/\d settings? not checked/) })
+    }
+    expect(await tryRun(['render', 'repo/c.yaml'], files)).toMatchObject({ code: 0 })
+  })
+
+  test.each([
+    {
+      name: 'a patch of the composite',
+      text: compose(dummyRelease, { ...dnsPatch, type: 'ToCompositeFieldPath' }),
+      rule: 'value-refused',
+    },
+    {
+      name: 'a patch of another resource',
+      text: buildComposition({ resources: [{ base: dummyRelease }, { base: {}, patches: [dnsPatch] }] }),
+      rule: 'value-refused',
+    },
+    {
+      name: 'a merge that keeps the base',
+      text: compose(dummyRelease, {
+        ...patch('values.controlPlane'),
+        policy: { toFieldPath: 'MergeObjects' },
+      }),
+      rule: 'value-refused',
+    },
+    {
+      name: 'a misspelt target',
+      text: compose(buildRelease({}), patch('values.sync.toHots')),
+      rule: 'value-key-unknown',
+    },
+    {
+      name: 'an unrelated switch',
+      text: compose(buildReplicated(false), patch('values.telemetry.enabled')),
+      rule: 'ha-sqlite-replicas',
+    },
+  ])('hides no real error: $name', async ({ text, rule }) => {
+    const { out } = await tryRun(['lint', 'c.yaml'], { 'c.yaml': text })
+    expect(listErrors(out)).toEqual([rule])
+  })
+
+  const versionPatch = patch('chart.version')
+  test.each([
+    {
+      name: 'a new patch of the store',
+      before: compose(buildReplicated(true)),
+      after: compose(buildReplicated(true), etcdPatch),
+      code: 1,
+      title: /Not fully checked\n/,
+    },
+    {
+      name: 'another base value below a patch',
+      before: compose(buildReplicated(true), etcdPatch),
+      after: compose(buildReplicated(false), etcdPatch),
+      code: 1,
+      title: /Not fully checked\n/,
+    },
+    {
+      name: 'another base version below a patch',
+      before: compose(buildRelease({}), versionPatch),
+      after: compose(buildRelease({}, '0.37.7'), versionPatch),
+      code: 1,
+      title: /cannot be determined|Unknown: /,
+    },
+    {
+      name: 'a change beside a patch',
+      before: compose(buildReplicated(true), etcdPatch),
+      after: compose(buildReplicated(true, '6Gi'), etcdPatch),
+      code: 0,
+      title: /One restart/,
+    },
+  ])('is neither safe nor harmful in a plan: $name', async ({ before, after, code, title }) => {
+    const files = { 'a/c.yaml': before, 'b/c.yaml': after }
+    for (const suffix of ['/c.yaml', '']) {
+      const plan = await tryRun(['plan', '--from', `a${suffix}`, '--to', `b${suffix}`], files)
+      expect(plan).toMatchObject({ code, out: expect.stringMatching(title) })
+      expect(plan.out).not.toMatch(/Revert|Rejected|REPLACE-ME/)
+    }
+  })
+})
+
+describe('the chart version', () => {
+  const pinned = 'controlPlane: {statefulSet: {image: {repository: loft-sh/vcluster, tag: 0.23.0}}}\n'
+
+  test('is called assumed if nothing states it, and gives no error or automatic fix of the tag', async () => {
+    const files = { 'v.yaml': pinned }
+    const assumed = await tryRun(['lint', 'v.yaml'], files)
+    expect(assumed.code).toBe(0)
+    expect(assumed.out.match(/ warning .*only assumed/g)).toHaveLength(2)
+    expect((await tryRun(['lint', 'v.yaml', '--fix'], files)).out).toContain('tag: 0.23.0')
+    const stated = await tryRun(['lint', 'v.yaml', '--chart', '0.38'], files)
+    expect(stated).toMatchObject({ code: 1, out: expect.stringContaining('but the chart is 0.38') })
+  })
+
+  const url = 'https://charts.loft.sh/charts/vcluster-$V.tgz'
+  test.each([
+    { download: `curl -fsSLo "$DIR/c.tgz" ${url}`, isKnown: true },
+    { download: `wget "${url}" \\\n  -O $DIR/c.tgz`, isKnown: true },
+    { download: `curl -o "$DIR/other.tgz" ${url}`, isKnown: false },
+    { download: `curl ${url} > $DIR/c.tgz\ncurl https://example.org/fork.tgz > $DIR/c.tgz`, isKnown: false },
+  ])('is known after $download: $isKnown', async ({ download, isKnown }) => {
+    const script = `V=0.23.0\n${download}\ncat <<END > v.yaml\n${pinned}END\nhelm install elm "$DIR/c.tgz" -f v.yaml\n`
+    const { out } = await tryRun(['lint', 'up.sh'], { 'up.sh': script })
+    expect(out.includes('only assumed')).toBe(!isKnown)
+    expect(out.includes('0.38')).toBe(!isKnown)
+  })
+})
+
+test.each([
+  { option: '--set-json "controlPlane.service.labels=$LABELS"', expected: 'labels: ${LABELS}' },
+  {
+    option: '--set-json "controlPlane.service.labels=$(jq ".a, .b" "$F")"',
+    expected: 'labels: ${jq ".a, .b" "$F"}',
+  },
+  {
+    option: String.raw`--set-json "controlPlane.service.labels={\"a\": $A, \"b\": \"c\"}"`,
+    expected: 'a: ${A}',
+  },
+  { option: '--set-json "controlPlane.service.labels={$PAIRS}"', expected: 'labels: ${PAIRS}' },
+  {
+    option: '--set "controlPlane.ingress.host=$(cut -d, -f1 hosts)"',
+    expected: 'host: ${cut -d, -f1 hosts}',
+  },
+  { option: '--set-json "$ALL"', expected: 'The arguments in ${ALL} are only known' },
+  {
+    option: '--set-string "controlPlane.proxy.extraSANs[$i]=a"',
+    expected: 'The arguments in ${i} are only known',
+  },
+  { option: String.raw`--set-json "controlPlane.service.labels={\"a\": $A"`, expected: 'Helm cannot read' },
+  { option: "--set-json 'controlPlane.service.labels=$LABELS'", expected: 'Helm cannot read' },
+])('a script with $option gives $expected', async ({ option, expected }) => {
+  const { out, err } = await tryRun(['convert', 'up.sh'], {
+    'up.sh': `helm install elm loft/vcluster ${option}\n`,
+  })
+  expect(out + err).toContain(expected)
+  expect(err.includes('Helm cannot read')).toBe(expected === 'Helm cannot read')
+})
+
+test('a variable in our own --set-json is an error, because no shell will fill it in', async () => {
+  const args = ['render', '--set-json', 'controlPlane.service.labels=${LABELS}']
+  expect(await tryRun(args)).toMatchObject({ code: 2 })
+})

@@ -1,0 +1,72 @@
+import { findChartSetting } from '../../chart/catalog/fields.ts'
+import type { Path } from '../../text/json.ts'
+import {
+  findPlaceholderPaths,
+  getPlaceholderSection,
+  isPatchPlaceholder,
+} from '../../text/values/placeholders.ts'
+import { diffValues, doPathsOverlap, getAtPath, splitDottedPath } from '../../text/values/tree.ts'
+import { storeEnabledPaths } from '../topology/stores.ts'
+import { type ChangeEffect, createEffect } from './effect.ts'
+import type { EffectId } from './effect-kinds.ts'
+import type { RenderedRelease } from './rendered-release.ts'
+
+// A release is rendered with the chart default in place of `enabled: ${ETCD}`. Comparing that default with
+// the other release proves neither harm nor safety.
+
+const storePath = splitDottedPath('controlPlane.backingStore')
+const replicasPath = splitDottedPath('controlPlane.statefulSet.highAvailability.replicas')
+
+/** Lists the changed settings whose effect depends on a placeholder. */
+export function listUncheckedValuePaths(from: RenderedRelease, to: RenderedRelease): readonly Path[] {
+  const unknownPaths = [from, to].flatMap(listUnknownPaths)
+  if (unknownPaths.length === 0) return []
+  const storeSwitchPath = unknownPaths.find(decidesStore)
+  const sections = unknownPaths.map((path) => (path.at(-1) === 'enabled' ? path.slice(0, -1) : path))
+  if (storeSwitchPath) sections.push(storePath, replicasPath)
+  const changedPaths = diffValues(from.overrides, to.overrides)
+    .map(({ path }) => path)
+    .filter((path) => sections.some((section) => doPathsOverlap(section, path)))
+  // Many steps of an upgrade depend on the store.
+  const changesVersion = from.catalog.chartVersion !== to.catalog.chartVersion
+  return storeSwitchPath && changesVersion ? [...changedPaths, storeSwitchPath] : changedPaths
+}
+
+/** Replaces the effects that rest on a placeholder by one that says so. */
+export function replaceUnprovenEffects(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  effects: readonly ChangeEffect[],
+): readonly ChangeEffect[] {
+  const uncheckedPaths = listUncheckedValuePaths(from, to)
+  const isUnchecked = (path: Path): boolean => uncheckedPaths.some((other) => doPathsOverlap(other, path))
+  const provenEffects = effects.filter(({ name, paths }) =>
+    name === 'replicas-refused' && isStoreUnknown(to) ? false : !paths.some(isUnchecked),
+  )
+  return [...provenEffects, ...uncheckedPaths.map((path) => createEffect('value-not-checked', [path]))]
+}
+
+/** These effects promise something about the pods that holds only for the defaults. */
+const reassuringEffectIds: readonly EffectId[] = ['no-restart', 'rolling', 'two-syncers', 'workload-replaced']
+
+export function dropUnprovenRestarts(effects: readonly ChangeEffect[]): readonly ChangeEffect[] {
+  const isUnchecked = effects.some(({ name }) => name === 'value-not-checked')
+  return isUnchecked ? effects.filter(({ name }) => !reassuringEffectIds.includes(name)) : effects
+}
+
+export const isStoreUnknown = (release: RenderedRelease): boolean =>
+  listUnknownPaths(release).some(decidesStore)
+
+/** A variable in a text is rendered as it is written, so its changes show in the manifests. */
+function listUnknownPaths({ catalog, overrides }: RenderedRelease): readonly Path[] {
+  return findPlaceholderPaths(overrides)
+    .filter(
+      (path) =>
+        isPatchPlaceholder(getAtPath(overrides, path)) ||
+        ['boolean', 'integer', 'object'].includes(findChartSetting(catalog, path)?.type ?? ''),
+    )
+    .map(getPlaceholderSection)
+}
+
+const decidesStore = (path: Path): boolean =>
+  Object.values(storeEnabledPaths).some((switchPath) => doPathsOverlap(switchPath, path))
