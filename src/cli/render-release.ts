@@ -1,13 +1,10 @@
 import type { ImportedRelease } from '../import/index.ts'
 import {
   explainTemplateError,
-  findChartSetting,
   findPlaceholderPaths,
   formatPath,
   getPlaceholderSection,
   type JsonObject,
-  type LoadedChart,
-  type Path,
   removePlaceholders,
   type RenderedValues,
   renderValues,
@@ -18,7 +15,7 @@ import {
 import type { ReadingIo } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
 import type { LoadedRelease } from './input/load-release.ts'
-import { printRemarks, printRemarksAndGetRelease } from './input/print-remarks.ts'
+import { printRemarksAndGetRelease } from './input/print-remarks.ts'
 import { UsageError } from './usage-error.ts'
 
 // Renders the manifests of the release that a command has loaded from its files and options.
@@ -45,26 +42,29 @@ export function renderRelease(
   const { inputFiles, chart, release } = loadedRelease
   const importedRelease = printRemarksAndGetRelease(io, inputFiles, loadedRelease.importResult)
   if (!importedRelease) return null
-  const { locateValue } = importedRelease
-  const render = (textOrValues: JsonObject) =>
-    renderValues(tolerateBackports(chart), { textOrValues, release: { ...release, isUpgrade }, kubeVersion })
-  let { values } = importedRelease
-  const unknownPaths = arePlaceholdersFilled ? listPathsFilledByInstaller(importedRelease, chart) : []
-  if (unknownPaths.length > 0 && !render(values).ok) {
-    values = removePlaceholders(values)
-    const message = `Not checked, and rendered with the chart defaults: ${unknownPaths.map(formatPath).join(', ')}. Set them with --set.`
-    printRemarks(io, inputFiles, [{ kind: 'note', message }])
-  }
+  const { values, locateValue } = importedRelease
   const valuesToRender = arePlaceholdersFilled ? values : removePlaceholders(values)
   if (mayHaveBackports(chart.catalog))
     for (const { message } of listBackports(chart, chart.chart.mergeWithDefaults(valuesToRender)))
       io.err(`${message}\n`)
+  const render = (textOrValues: JsonObject) =>
+    renderValues(tolerateBackports(chart), { textOrValues, release: { ...release, isUpgrade }, kubeVersion })
   const result = render(valuesToRender)
   if (result.ok) return { ...result, values }
   // The newer chart may accept what the older one rejects.
   const { missingChartVersion } = importedRelease
   if (missingChartVersion)
     throw new UsageError(`not checked: these values need the package of chart ${missingChartVersion}`)
+
+  // Helm may get a values file as it is. A script or an installer fills its placeholders in first.
+  const unknownPaths = importedRelease.kind === 'values' ? [] : findPlaceholderPaths(valuesToRender)
+  if (unknownPaths.length > 0 && render(removePlaceholders(valuesToRender)).ok) {
+    const settings = unknownPaths
+      .map((path) => formatPath(getPlaceholderSection(path)) || 'values')
+      .join(', ')
+    io.err(`Not rendered: another tool fills in ${settings}. Pass the real values with --set.\n`)
+    return null
+  }
 
   // For an error inside a template, name the setting that caused it, if we can tell.
   const explanation = explainTemplateError(valuesToRender, result)
@@ -74,16 +74,4 @@ export function renderRelease(
   const rejectionLines = describeRejection(inputFiles[0]?.name ?? '', rejection, locateValue)
   io.err(`${rejectionLines.join('\n')}\n`)
   return null
-}
-
-/**
- * Lists the placeholders that never reach Helm, because a script or an installer fills them in. Helm may get
- * a values file as it is, and rejects an unknown key whatever its value, so the list is then empty.
- */
-function listPathsFilledByInstaller(
-  { kind, values }: ImportedRelease,
-  { catalog }: LoadedChart,
-): readonly Path[] {
-  const paths = kind === 'values' ? [] : findPlaceholderPaths(values)
-  return paths.every((path) => findChartSetting(catalog, getPlaceholderSection(path))) ? paths : []
 }

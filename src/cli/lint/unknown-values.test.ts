@@ -96,7 +96,14 @@ describe('a field that Crossplane patches', () => {
       const report = await tryRun(['lint', path], files)
       expect(report).toMatchObject({ code: 0, out: expect.stringMatching(/\d settings? not checked/) })
     }
-    expect(await tryRun(['render', 'repo/c.yaml'], files)).toMatchObject({ code: 0 })
+  })
+
+  test('is not rendered with a guess, but with the value of --set', async () => {
+    const files = { 'c.yaml': compose(dummyRelease, dnsPatch) }
+    const refusal = { code: 1, out: '', err: expect.stringContaining('Not rendered: another tool') }
+    expect(await tryRun(['render', 'c.yaml'], files)).toMatchObject(refusal)
+    const args = ['render', 'c.yaml', '--set', 'controlPlane.coredns.deployment.replicas=2']
+    expect(await tryRun(args, files)).toMatchObject({ code: 0 })
   })
 
   test.each([
