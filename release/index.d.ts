@@ -239,7 +239,7 @@ export interface Plan {
     readonly before: string | null
     readonly after: string | null
   }[]
-  /** Whether something changes that is not checked. `installerChanges` or `versionNotChecked` names it. */
+  /** Whether something changes that is not checked. `installerChanges`, `versionNotChecked` or an effect names it. */
   readonly isUnknown: boolean
   /**
    * For a chart that is newer than the rules: sentences on what is not checked, and links to release notes.
