@@ -61,6 +61,8 @@ export interface FoundRelease {
   readonly hasUnreproducibleOptions?: boolean
   /** The YAML object or Terraform block that installs the release. */
   readonly definition?: ReleaseDefinition
+  /** The placeholders of Crossplane's patches for the name, namespace, chart, or values as a whole. */
+  readonly releasePatches?: string
   /** The Helm revision. If the text has several revisions of a release, the latest one is used. */
   readonly revision?: number
   readonly notes: readonly ImportNote[]

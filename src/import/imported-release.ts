@@ -138,10 +138,12 @@ function buildChartAndNameFields(
   | 'exactChartVersion'
   | 'unsupportedMinor'
   | 'openChartVersion'
+  | 'installsNewestChart'
+  | 'releasePatches'
   | 'hasLegacyChart'
 > {
   const { vcluster, overrides, knownSettings } = context
-  const { chart, release: nameAndNamespace } = vcluster.innerRelease
+  const { chart, release: nameAndNamespace, releasePatches } = vcluster.innerRelease
   // For example, the text may name the version `0.36.1`, whose minor `0.36` we support. Or it may name the
   // range `0.19.x`, whose minor `0.19` we do not support. At most one of these two variables is set.
   const { versionText, supportedMinor, unsupportedRangeMinor } = vcluster.chartVersion
@@ -157,8 +159,23 @@ function buildChartAndNameFields(
     exactChartVersion: parseExactChartVersion(chart.version),
     ...(isLegacyChart({ name: chart.name, version: versionText }) && { hasLegacyChart: true }),
     ...(isOpen && { openChartVersion: versionText }),
+    ...(installsNewestChart(vcluster.innerRelease) && { installsNewestChart: true }),
+    ...(releasePatches && { releasePatches }),
     ...(unsupportedRangeMinor !== null && { unsupportedMinor: unsupportedRangeMinor }),
   }
+}
+
+/** Matches `vcluster` and `loft/vcluster`, but not a path or an archive. */
+const repositoryChartPattern = /^(?:[\w-]+\/)?vcluster$/
+
+/** The vCluster CLI takes the chart of its own version, and unread arguments may name any. */
+function installsNewestChart({ kind, installer, chart, notes }: FoundRelease): boolean {
+  const usesHelm =
+    kind === 'flux' || kind === 'terraform' || (kind === 'command' && installer?.tool !== 'vcluster')
+  const isFromRepository = !chart.gitChart && repositoryChartPattern.test(chart.name ?? '')
+  return (
+    usesHelm && isFromRepository && chart.version === null && !notes.some((note) => note.mayHideAnySetting)
+  )
 }
 
 /**

@@ -110,6 +110,9 @@ async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelea
     ...selectChartVersion(fileReleases),
     gitChart: fileReleases.findLast(({ gitChart }) => gitChart)?.gitChart,
     openChartVersion: fileReleases.findLast(({ openChartVersion }) => openChartVersion)?.openChartVersion,
+    installsNewestChart: fileReleases.find((fileRelease) => fileRelease.installsNewestChart)
+      ?.installsNewestChart,
+    releasePatches: fileReleases.find(({ releasePatches }) => releasePatches)?.releasePatches,
     ...(await findTargetAndCompatibleMinors(values)),
     convertedFromDistro: lastConvertedRelease?.convertedFromDistro ?? null,
 

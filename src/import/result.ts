@@ -202,6 +202,10 @@ export interface ImportedRelease {
   readonly exactChartVersion: string | null
   /** A version that has no single minor: a range such as `*`, or a placeholder. */
   readonly openChartVersion?: string | undefined
+  /** The installer names no version, and takes the newest chart of its repository. */
+  readonly installsNewestChart?: true | undefined
+  /** Changes with each patch of Crossplane that is not for single settings, and with the base below it. */
+  readonly releasePatches?: string | undefined
   /** The minor version of a range that is not supported: `0.19` for `0.19.*`. */
   readonly unsupportedMinor?: string
   /** The version in the text or its header, if it is newer than the built-in charts and has no package. */
@@ -309,6 +313,8 @@ export interface ImportOptions {
   readonly release?: string | undefined
   /** Whether to return an empty text as a values file without settings. */
   readonly acceptsEmpty?: boolean
+  /** Whether a field that Crossplane patches keeps its base value, and does not become a placeholder. */
+  readonly keepsPatchedBase?: boolean
   /**
    * Whether to read a values file as Helm would. The format from before 0.20 is then not converted, and a
    * file without any known setting is accepted.

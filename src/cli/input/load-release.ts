@@ -17,7 +17,12 @@ import {
   writeValuesBackOrExtract,
 } from '../../import/index.ts'
 import { findPrivateTextsNewToFile, listSecrets } from '../../core/cluster/secrets/index.ts'
-import { addsSecretToCommittableFile, type ValuesSource, type NamedFile } from '../../repositories/index.ts'
+import {
+  addsSecretToCommittableFile,
+  findNewestMinorInRange,
+  type ValuesSource,
+  type NamedFile,
+} from '../../repositories/index.ts'
 import { loadChartOption, chooseImportTarget } from './charts.ts'
 import { type NamedText, type PathOrText, type ReadingIo, helmTemplateDefaults } from '../command.ts'
 import { importValues } from './import-values.ts'
@@ -159,10 +164,21 @@ export async function loadRelease(
     importResult,
     rewriteValuesInFile: createFileRewriter(vclusterFiles[0] ?? emptyValuesFile, importOptions),
     chart,
-    isChartAssumed: !hasChartOption && importResult.ok && importResult.declaredChart === null,
+    isChartAssumed: !hasChartOption && importResult.ok && !isChartKnown(importResult),
     versionFromHeader: reportVersionFromHeader(io, vclusterFiles, importResult),
     ...resolveNames(input, importResult, defaultNames),
   }
+}
+
+/** A range, or no version at all, makes an installer take the newest chart. */
+function isChartKnown({
+  declaredChart,
+  installsNewestChart,
+  openChartVersion,
+  targetMinor,
+}: ImportedRelease): boolean {
+  const range = openChartVersion ?? (installsNewestChart ? '*' : null)
+  return declaredChart !== null || (range !== null && findNewestMinorInRange(range) === targetMinor)
 }
 
 function buildImportOptions(input: ReleaseInput, requestedChart: LoadedChart | undefined): ImportOptions {

@@ -164,6 +164,20 @@ describe('a field that Crossplane patches', () => {
       title: /cannot be determined|Unknown: /,
     },
     {
+      name: 'another base below a patch of all values',
+      before: compose(buildReplicated(true), patch('values')),
+      after: compose(buildRelease({}), patch('values')),
+      code: 1,
+      title: /patch may change/,
+    },
+    {
+      name: 'another patch of the namespace',
+      before: compose(buildRelease({}), { ...patch('namespace'), fromFieldPath: 'spec.team' }),
+      after: compose(buildRelease({}), patch('namespace')),
+      code: 1,
+      title: /patch may change/,
+    },
+    {
       name: 'a change beside a patch',
       before: compose(buildReplicated(true), etcdPatch),
       after: compose(buildReplicated(true, '6Gi'), etcdPatch),
@@ -178,6 +192,50 @@ describe('a field that Crossplane patches', () => {
       expect(plan.out).not.toMatch(/Revert|Rejected|REPLACE-ME/)
     }
   })
+
+  const buildEtcd = (replicas: number): JsonObject =>
+    buildRelease({
+      controlPlane: {
+        backingStore: {
+          etcd: { deploy: { enabled: true, statefulSet: { highAvailability: { replicas } } } },
+        },
+      },
+    })
+  const etcdField = 'values.controlPlane.backingStore.etcd'
+  const embeddedPatch = patch(`${etcdField}.embedded.enabled`)
+  test.each([
+    {
+      before: compose(buildEtcd(3), patch(`${etcdField}.deploy.statefulSet.highAvailability.replicas`)),
+      after: compose(buildRelease({})),
+      harm: 'would delete all workloads',
+    },
+    {
+      before: compose(buildEtcd(3), embeddedPatch),
+      after: compose(buildEtcd(1), embeddedPatch),
+      harm: 'would break etcd',
+    },
+  ])('hides no literal change beside it that $harm', async ({ before, after, harm }) => {
+    const plan = await tryRun(['plan', '--from', 'a.yaml', '--to', 'b.yaml'], {
+      'a.yaml': before,
+      'b.yaml': after,
+    })
+    expect(plan.out).toContain(harm)
+  })
+
+  test('leaves a warning for an error that depends on it', async () => {
+    const { out } = await tryRun(['lint', 'c.yaml'], { 'c.yaml': compose(buildReplicated(false), etcdPatch) })
+    expect(out).toMatch(/ warning ha-sqlite-replicas .*depends on a value/)
+  })
+
+  test('keeps its base value in convert', async () => {
+    const result = await tryRun(['convert', 'c.yaml'], {
+      'c.yaml': compose(buildReplicated(true), etcdPatch),
+    })
+    expect(result).toMatchObject({
+      out: expect.stringContaining('enabled: true'),
+      err: expect.stringContaining('Patches of'),
+    })
+  })
 })
 
 describe('the chart version', () => {
@@ -191,6 +249,15 @@ describe('the chart version', () => {
     expect((await tryRun(['lint', 'v.yaml', '--fix'], files)).out).toContain('tag: 0.23.0')
     const stated = await tryRun(['lint', 'v.yaml', '--chart', '0.38'], files)
     expect(stated).toMatchObject({ code: 1, out: expect.stringContaining('but the chart is 0.38') })
+  })
+
+  test.each([
+    ['vcluster --repo https://charts.loft.sh', 1],
+    ['vcluster --repo https://charts.loft.sh --version "$V"', 0],
+    ['./vcluster', 0],
+  ])('is the newest only if Helm takes that: %s', async (chart, code) => {
+    const script = `helm install elm ${chart} --set controlPlane.statefulSet.image.repository=loft-sh/vcluster\n`
+    expect(await tryRun(['lint', 'up.sh'], { 'up.sh': script })).toMatchObject({ code })
   })
 
   const url = 'https://charts.loft.sh/charts/vcluster-$V.tgz'

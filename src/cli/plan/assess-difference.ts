@@ -43,6 +43,7 @@ const titlesByUnknownReason: Readonly<Record<UnknownReason, string>> = {
   encrypted: 'The effect cannot be determined, because encrypted text changes',
   // An input is, for example, a variable of the script that installs the cluster.
   inputs: 'Unknown: an input that is not evaluated changes, or its key in a loop',
+  patches: 'Unknown: a patch may change its name, namespace, chart or all values',
   references: 'Unknown: it refers to other values that cannot be read',
   unlisted: 'Unknown: its release is no longer listed, and may be uninstalled',
   wrapper: 'Unknown: the objects of its wrapper chart may change',

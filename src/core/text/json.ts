@@ -52,3 +52,7 @@ export function parseJson(text: string): Json | undefined {
 /** Checks whether a value is missing, null, or a string, list or map with nothing in it. */
 export const isEmptyValue = (value: Json = null): boolean =>
   value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0)
+
+/** A replacer for `JSON.stringify` with which equal values give equal texts. */
+export const sortKeys = (_key: string, value: Json): Json =>
+  isObject(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1))) : value

@@ -43,7 +43,11 @@ export const authenticationSymptoms: readonly Symptom[] = [
     id: 'certificate-expired',
     rankedAs: 'startup-failure',
     alsoOccursWithoutVcluster: true,
-    patterns: [/x509: certificate has expired or is not yet valid/, /\.crt\b.*\bEXPIRED\b/],
+    patterns: [
+      /x509: certificate has expired or is not yet valid/,
+      /remote error: tls: expired certificate/,
+      /\.crt\b.*\bEXPIRED\b/,
+    ],
     meaning: 'A certificate has expired, or is not valid yet.',
     causes: [
       {

@@ -1,6 +1,5 @@
 import { t } from '../../i18n/index.ts'
 import { asList, type Json, type JsonObject, type Path } from '../../core/text/json.ts'
-import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
 import { getAtPath } from '../../core/text/values/tree.ts'
 import type { ConversionDraft } from './draft.ts'
 import { flagRows, type FlagRow } from './flag-rows.ts'
@@ -50,10 +49,7 @@ function parseFlags(args: readonly Json[], draft: ConversionDraft): readonly Fla
     const nextWord = words[index + 1]
     const isValueInNextWord = value === undefined && nextWord !== undefined && !nextWord.startsWith('--')
     if (name === undefined) {
-      const reason = hasExternalPlaceholder(words[index])
-        ? t`Another tool fills in this flag, so it is not checked. Convert it manually.`
-        : t`This is not a flag.`
-      draft.noteDropped([...flagsPath, String(index)], reason)
+      draft.noteDropped([...flagsPath, String(index)], t`This is not a flag.`)
     } else if (isValueInNextWord) {
       flags.push({ name, value: nextWord })
       index++

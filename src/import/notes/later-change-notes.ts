@@ -1,12 +1,11 @@
 import { t } from '../../i18n/index.ts'
-import type { Json, JsonObject, Path } from '../../core/text/json.ts'
-import {
-  findPlaceholderPaths,
-  getPlaceholderSection,
-  isPatchPlaceholder,
-} from '../../core/text/values/placeholders.ts'
+import { asMap, isObject, type Json, type JsonObject, type Path } from '../../core/text/json.ts'
+import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
+import { getPlaceholderSection } from '../../core/text/values/placeholders.ts'
 import { formatPath, getAtPath, read } from '../../core/text/values/tree.ts'
 import { buildPostRendererNote } from '../found-release.ts'
+import { listPatchedPaths, markPatchedFields } from '../objects/crossplane-patches.ts'
+import type { ObjectInDocument } from '../objects/read-documents.ts'
 import { type ImportNote, createMissingValuesNote, createNotIncludedNote } from '../result.ts'
 
 // Some tools change a release after they have read its values. The import does not apply those changes. This
@@ -23,8 +22,9 @@ export function listManifestPatchNotes(release: JsonObject): readonly ImportNote
 }
 
 /** Returns a note if Rancher Fleet or Crossplane overrides the values in a parsed YAML document. */
-export function listLaterOverrideNotes(documentValue: Json, releaseMap: JsonObject): readonly ImportNote[] {
-  const note = findRancherFleetNote(documentValue) ?? findCrossplaneNote(releaseMap)
+export function listLaterOverrideNotes(releaseMap: ObjectInDocument): readonly ImportNote[] {
+  const note =
+    findRancherFleetNote(releaseMap.documentValue) ?? findCrossplaneNote(readWithPatchesMarked(releaseMap))
   return note ? [note] : []
 }
 
@@ -43,8 +43,13 @@ function findRancherFleetNote(documentValue: Json): ImportNote | null {
 
 const maxShownPatchedFields = 9
 
-const listPatchedPaths = (value: Json): readonly Path[] =>
-  findPlaceholderPaths(value).filter((path) => isPatchPlaceholder(getAtPath(value, path)))
+const markDocument = memoizePerObject((document: JsonObject) => markPatchedFields(document))
+
+/** The import may have kept the base values. */
+function readWithPatchesMarked({ object, documentValue, path }: ObjectInDocument): JsonObject {
+  if (!isObject(documentValue) || listPatchedPaths(object).length > 0) return object
+  return asMap(getAtPath(markDocument(documentValue), path))
+}
 
 /** Returns a note if Crossplane patches the values. Those fields already have placeholders. */
 function findCrossplaneNote({ values = {}, set = [] }: JsonObject): ImportNote | null {

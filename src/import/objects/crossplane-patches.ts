@@ -1,7 +1,19 @@
 import { sha256 } from '../../core/text/go/encodings.ts'
-import { asList, asMap, isObject, type Json, type JsonObject, type Path } from '../../core/text/json.ts'
+import {
+  asList,
+  asMap,
+  isObject,
+  type Json,
+  type JsonObject,
+  type Path,
+  sortKeys,
+} from '../../core/text/json.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
-import { createPatchPlaceholder } from '../../core/text/values/placeholders.ts'
+import {
+  createPatchPlaceholder,
+  findPlaceholderPaths,
+  isPatchPlaceholder,
+} from '../../core/text/values/placeholders.ts'
 import { getAtPath, read } from '../../core/text/values/tree.ts'
 import { applySetAssignment } from '../helm-set.ts'
 import { isVclusterChart } from '../vcluster-chart-name.ts'
@@ -12,9 +24,11 @@ import { isVclusterChart } from '../vcluster-chart-name.ts'
 
 type FieldPath = readonly (string | number)[]
 
+const defaultPatchType = 'FromCompositeFieldPath'
+
 /** The other types write to the composite resource or the environment. */
 const patchTypesWritingResource = [
-  'FromCompositeFieldPath',
+  defaultPatchType,
   'CombineFromComposite',
   'FromEnvironmentFieldPath',
   'CombineFromEnvironment',
@@ -70,6 +84,19 @@ export function markPatchedFields(document: Json): Json {
   return result
 }
 
+export const listPatchedPaths = (value: Json): readonly Path[] =>
+  findPlaceholderPaths(value).filter((path) => isPatchPlaceholder(getAtPath(value, path)))
+
+/** Lists the placeholders of a release that do not end up among its values. */
+export function listReleasePatches(releaseMap: JsonObject, name: string | null): readonly Json[] {
+  const { chart = null, namespace = null, values = null, valuesFrom = null, set = null } = releaseMap
+  const setItems = Array.isArray(set)
+    ? asList(set).map((item) => (isObject(item) ? { ...item, value: null } : item))
+    : set
+  const fields = [name, namespace, chart, valuesFrom, setItems, isObject(values) ? null : values]
+  return listPatchedPaths(fields).map((path) => getAtPath(fields, path) ?? null)
+}
+
 /** An Object of provider-kubernetes can copy fields of other objects into its manifest. */
 function markReferencedFields(object: JsonObject, budget: Budget): JsonObject {
   let result = object
@@ -98,7 +125,7 @@ function listPatches(resource: Json, owner: JsonObject, budget: Budget): readonl
 }
 
 function applyPatch(resource: JsonObject, patch: Json, budget: Budget): JsonObject {
-  const type = read.string(patch, ['type']) || 'FromCompositeFieldPath'
+  const type = read.string(patch, ['type']) || defaultPatchType
   const target = read.string(patch, ['toFieldPath']) || read.string(patch, ['fromFieldPath'])
   if (!patchTypesWritingResource.includes(type) || target.length > maxFieldPathLength) return resource
   let result = resource
@@ -133,7 +160,8 @@ function markAsPatched(value: Json | undefined, path: FieldPath, patch: Json, bu
     getAtPath(patch, ['policy', 'mergeOptions', name]) === true
   const keepsKeys = policy.startsWith('MergeObject') || hasMergeOption('keepMapValues')
   const appendsItems = policy.includes('AppendArray') || hasMergeOption('appendSlice')
-  if (keepsKeys && isObject(value)) return { ...value, [describePatch(patch)]: describePatch(patch) }
+  if (keepsKeys && isObject(value) && Object.keys(value).length > 0)
+    return { ...value, [describePatch(patch)]: describePatch(patch) }
   if (appendsItems && Array.isArray(value)) return [...asList(value), describePatch(patch)]
   return replaceKeepingChartName(value, path.map(String), patch, budget)
 }
@@ -162,11 +190,13 @@ function describePatch(patch: Json, oldValue: Json = null): string {
   const source =
     read.string(patch, ['fromFieldPath']) ||
     read.string(patch, ['combine', 'variables', '0', 'fromFieldPath'])
-  const checksum = sha256(JSON.stringify([hashPatch(asMap(patch)), oldValue])).slice(0, 4)
+  const checksum = sha256(JSON.stringify([hashPatch(asMap(patch)), oldValue], sortKeys)).slice(0, 4)
   return createPatchPlaceholder(checksum, source.slice(0, maxShownSourceLength))
 }
 
-const hashPatch = memoizePerObject((patch: JsonObject) => sha256(JSON.stringify(patch)))
+const hashPatch = memoizePerObject((patch: JsonObject) =>
+  sha256(JSON.stringify({ type: defaultPatchType, ...patch }, sortKeys)),
+)
 
 const getField = (root: Json, path: FieldPath): Json | undefined => getAtPath(root, path.map(String))
 

@@ -48,7 +48,10 @@ const kindLinePattern = /^["']?kind["']?:[ \t]*(?<kind>\S+)/m
 const metadataNamePattern = /^metadata:[^\S\n]*\n(?:[ \t].*\n)*?[ \t]+name:[ \t]*(?<name>\S+)/m
 
 /** Parses each document, and sorts what it finds into Kubernetes objects and other maps. */
-export function readDocuments(documents: readonly SourceDocument[]): DocumentContents {
+export function readDocuments(
+  documents: readonly SourceDocument[],
+  { keepsPatchedBase = false } = {},
+): DocumentContents {
   const kubernetesObjects: ObjectInDocument[] = []
   const plainMaps: ObjectInDocument[] = []
   const parsedDocuments: ParsedDocument[] = []
@@ -67,7 +70,7 @@ export function readDocuments(documents: readonly SourceDocument[]): DocumentCon
       continue
     }
     const document = { ...originalDocument, text }
-    const root = markPatchedFields(result.value)
+    const root = keepsPatchedBase ? result.value : markPatchedFields(result.value)
     parsedDocuments.push({ value: root, document })
     if (!isObject(root)) continue
     if (hasKindAndApiVersion(root)) {

@@ -37,8 +37,12 @@ export interface ParsedYaml {
 
 /** Parses the text of each YAML document, and finds the releases in the Kubernetes objects. */
 const readContentsAndReleases = memoizeRecent(
-  (unparsedDocuments: readonly SourceDocument[], objectsFromOtherFiles: readonly JsonObject[]) => {
-    const contents = readDocuments(unparsedDocuments)
+  (
+    unparsedDocuments: readonly SourceDocument[],
+    objectsFromOtherFiles: readonly JsonObject[],
+    keepsPatchedBase: boolean,
+  ) => {
+    const contents = readDocuments(unparsedDocuments, { keepsPatchedBase })
     return {
       contents,
       releasesInObjects: findReleasesInObjects(contents.kubernetesObjects, objectsFromOtherFiles),
@@ -59,6 +63,7 @@ export function parseYamlReleases(
   const { contents, releasesInObjects } = readContentsAndReleases(
     unparsedDocuments,
     options.objectsFromOtherFiles ?? [],
+    options.keepsPatchedBase === true,
   )
   const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstSyntaxFailure === null
   // All plain values of the text together form one release.

@@ -7,7 +7,7 @@ import { applyHelmfileInheritance } from './helmfile.ts'
 import { describeHelmfileInputs } from './helmfile-inputs.ts'
 import { readHelmListItem, readHelmStatusOutput } from '../helm-output/helm-json-releases.ts'
 import { listLaterOverrideNotes, listManifestPatchNotes } from '../notes/later-change-notes.ts'
-import { isCrossplaneObject } from '../objects/crossplane-patches.ts'
+import { isCrossplaneObject, listReleasePatches } from '../objects/crossplane-patches.ts'
 import type { ParsedDocument, ObjectInDocument } from '../objects/read-documents.ts'
 import { readReleaseMapValues, resolvePathOrValues } from './release-fields.ts'
 import {
@@ -100,11 +100,12 @@ function readReleaseMap(
         : t`A release of the chart ${chart.name}`,
     chart: { ...chart, versionSource: t`the version next to the chart` },
     release: keepLiteralNameAndNamespace(name, namespace),
+    releasePatches: listReleasePatches(releaseMap, name).join(),
     // Kustomize runs Helm only to render the chart.
     ...(isKustomizeChart(candidate) && { installer: { tool: 'helm', isRendered: true } }),
     notes: [
       ...releaseValues.notes,
-      ...listLaterOverrideNotes(documentValue, releaseMap),
+      ...listLaterOverrideNotes(candidate),
       ...listManifestPatchNotes(releaseMap),
     ],
     valuesSourceObjects: releaseValues.usedObjects,

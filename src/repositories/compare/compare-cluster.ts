@@ -27,6 +27,8 @@ export type UnknownReason =
   | 'encrypted'
   // The cluster refers to a different set of values that we cannot read, such as another Secret.
   | 'references'
+  // A patch of Crossplane changes that sets its name, namespace, chart or all values, or the base below it.
+  | 'patches'
   // Something that we could not evaluate changes: a variable of its script, or a gap in its file.
   | 'inputs'
   // Its file stays, but a root that we did not find probably no longer applies it.
@@ -194,6 +196,8 @@ function reportUpdate(
   if (wrapperNotes.length > 0) unknownReasons.push('wrapper')
   if (changedEncryptedNames.length > 0) unknownReasons.push('encrypted')
   if (!haveSameUnreadableSources(before, after)) unknownReasons.push('references')
+  if (before.importedRelease.releasePatches !== after.importedRelease.releasePatches)
+    unknownReasons.push('patches')
   // The file has changed in a part that we cannot evaluate, although the evaluated settings are the same.
   const hasChangeOnlyInGap = hasSameSettings && hasChangedGapInFile
   if (hasChangeOnlyInGap || !haveSameUnevaluatedCode(before, after)) unknownReasons.push('inputs')

@@ -23,7 +23,6 @@ import { getFolderPath } from '../../core/text/basics.ts'
 import { readValues } from '../../core/text/values/yaml.ts'
 import type { FolderEntry } from '../trace/files/read-entries.ts'
 import { findChartFiles, readFingerprint } from './wrapper-files.ts'
-import { isPatchPlaceholder } from '../../core/text/values/placeholders.ts'
 
 // Evaluates one version of a repository, such as the base of a pull request, into a snapshot. Two snapshots
 // can then be compared. The two versions are in different folders, so the file paths in a snapshot are
@@ -237,7 +236,7 @@ function getSingleFileFacts(
   { file, importedRelease, releaseIdInFile }: ImportedCluster,
   filePath: string,
 ): SourceDependentFacts {
-  const { release, installer, openChartVersion = null } = importedRelease
+  const { release, installer } = importedRelease
   const isOnlyReleaseInFile = releaseIdInFile === null
   const usesOtherObjects = importedRelease.usedObjects.length > 0
   return {
@@ -249,7 +248,6 @@ function getSingleFileFacts(
     isDefinedInOneFile: isOnlyReleaseInFile && !usesOtherObjects,
     version:
       importedRelease.exactChartVersion ??
-      (isPatchPlaceholder(openChartVersion) ? openChartVersion : null) ??
       (importedRelease.declaredChart && toMinor(importedRelease.declaredChart.minor)),
     values: importedRelease.values,
     encryptedTexts: new Map(),

@@ -1,3 +1,4 @@
+import { t } from '../../../i18n/index.ts'
 import { findPodSecurityLevel } from '../../cluster/topology/resources/known-objects.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
 import { compareSeverity } from '../../cluster/topology/severity.ts'
@@ -60,13 +61,17 @@ function buildVariantContexts(context: RuleContext): readonly RuleContext[] {
     .map((variant) => ({ ...buildRuleContext(variant), placeholderPaths: context.placeholderPaths }))
 }
 
-/** Returns the findings of a rule that it also reports for other values of the placeholders. */
+/**
+ * Returns the findings of a rule that it also reports for other values of the placeholders. An error that
+ * holds only for some of them stays as a warning.
+ */
 function runInAllVariants(
   rule: Rule,
   context: RuleContext,
   variantContexts: readonly RuleContext[],
 ): readonly Finding[] {
-  let findings = runSingleRule(rule, context)
+  const allFindings = runSingleRule(rule, context)
+  let findings = allFindings
   // The schema judges each value alone, and a variant lacks the keys that have placeholders.
   if (rule.traits?.isSchemaViolation) return findings
   for (const variantContext of variantContexts) {
@@ -74,8 +79,20 @@ function runInAllVariants(
     const faultKeys = new Set(runSingleRule(rule, variantContext).map(formatFaultKey))
     findings = findings.filter((finding) => faultKeys.has(formatFaultKey(finding)))
   }
-  return findings
+  if (findings.length === allFindings.length) return findings
+  const certainFindings = new Set(findings)
+  const possibleErrors = allFindings.filter(
+    (finding) => finding.severity === 'error' && !certainFindings.has(finding),
+  )
+  return [...findings, ...possibleErrors.map(toPossibleError)]
 }
+
+const toPossibleError = (finding: Finding): Finding => ({
+  ...replaceFixes(finding, []),
+  message: `${finding.message} ${t`Whether this matters depends on a value that another tool fills in.`}`,
+  severity: 'warning',
+  stops: 'nothing',
+})
 
 /**
  * The section of a short form is not in the file yet. Findings within it wait until it is, and no other fix

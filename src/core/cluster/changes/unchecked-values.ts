@@ -5,7 +5,14 @@ import {
   getPlaceholderSection,
   isPatchPlaceholder,
 } from '../../text/values/placeholders.ts'
-import { diffValues, doPathsOverlap, getAtPath, splitDottedPath } from '../../text/values/tree.ts'
+import {
+  diffValues,
+  doPathsOverlap,
+  getAtPath,
+  isPathPrefix,
+  isSameJson,
+  splitDottedPath,
+} from '../../text/values/tree.ts'
 import { storeEnabledPaths } from '../topology/stores.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectId } from './effect-kinds.ts'
@@ -21,8 +28,8 @@ const replicasPath = splitDottedPath('controlPlane.statefulSet.highAvailability.
 export function listUncheckedValuePaths(from: RenderedRelease, to: RenderedRelease): readonly Path[] {
   const unknownPaths = [from, to].flatMap(listUnknownPaths)
   if (unknownPaths.length === 0) return []
-  const storeSwitchPath = unknownPaths.find(decidesStore)
-  const sections = unknownPaths.map((path) => (path.at(-1) === 'enabled' ? path.slice(0, -1) : path))
+  const storeSwitchPath = findUnknownStoreSwitch(from) ?? findUnknownStoreSwitch(to)
+  const sections = unknownPaths.map(getSwitchedSection)
   if (storeSwitchPath) sections.push(storePath, replicasPath)
   const changedPaths = diffValues(from.overrides, to.overrides)
     .map(({ path }) => path)
@@ -32,22 +39,44 @@ export function listUncheckedValuePaths(from: RenderedRelease, to: RenderedRelea
   return storeSwitchPath && changesVersion ? [...changedPaths, storeSwitchPath] : changedPaths
 }
 
-/** Replaces the effects that rest on a placeholder by one that says so. */
+/**
+ * Adds an effect for each change that is not checked. It removes only the effects of a placeholder that
+ * comes, goes or changes: the harm of a literal change beside it must still stop the plan.
+ */
 export function replaceUnprovenEffects(
   from: RenderedRelease,
   to: RenderedRelease,
   effects: readonly ChangeEffect[],
 ): readonly ChangeEffect[] {
-  const uncheckedPaths = listUncheckedValuePaths(from, to)
-  const isUnchecked = (path: Path): boolean => uncheckedPaths.some((other) => doPathsOverlap(other, path))
+  const unknownPaths = [from, to].flatMap(listUnknownPaths)
+  if (unknownPaths.length === 0) return effects
+  const differs = (path: Path): boolean =>
+    !isSameJson(getAtPath(from.overrides, path), getAtPath(to.overrides, path))
+  const isUnknown = (path: Path): boolean =>
+    unknownPaths.some((unknownPath) => isPathPrefix(unknownPath, path))
+  const changedUnknownPaths = unknownPaths.filter(differs)
+  const isStoreChangeUnknown =
+    changedUnknownPaths.some(decidesStore) &&
+    Object.values(storeEnabledPaths).every((path) => isUnknown(path) || isOn(from, path) === isOn(to, path))
+  const restsOnPlaceholder = (path: Path): boolean =>
+    (isStoreChangeUnknown && isPathPrefix(path, storePath)) ||
+    changedUnknownPaths.some((unknownPath) => isPathPrefix(getSwitchedSection(unknownPath), path))
   const provenEffects = effects.filter(({ name, paths }) =>
-    name === 'replicas-refused' && isStoreUnknown(to) ? false : !paths.some(isUnchecked),
+    name === 'replicas-refused' && isStoreUnknown(to) ? false : !paths.some(restsOnPlaceholder),
   )
+  const uncheckedPaths = listUncheckedValuePaths(from, to)
   return [...provenEffects, ...uncheckedPaths.map((path) => createEffect('value-not-checked', [path]))]
 }
 
 /** These effects promise something about the pods that holds only for the defaults. */
-const reassuringEffectIds: readonly EffectId[] = ['no-restart', 'rolling', 'two-syncers', 'workload-replaced']
+const reassuringEffectIds: readonly EffectId[] = [
+  'no-restart',
+  'rolling',
+  'etcd-rolling',
+  'etcd-perhaps-rolling',
+  'two-syncers',
+  'workload-replaced',
+]
 
 export function dropUnprovenRestarts(effects: readonly ChangeEffect[]): readonly ChangeEffect[] {
   const isUnchecked = effects.some(({ name }) => name === 'value-not-checked')
@@ -55,7 +84,17 @@ export function dropUnprovenRestarts(effects: readonly ChangeEffect[]): readonly
 }
 
 export const isStoreUnknown = (release: RenderedRelease): boolean =>
-  listUnknownPaths(release).some(decidesStore)
+  findUnknownStoreSwitch(release) !== undefined
+
+/** A switch that is literally on decides the store, because the chart rejects a second one. */
+function findUnknownStoreSwitch(release: RenderedRelease): Path | undefined {
+  const isDecided = Object.values(storeEnabledPaths).some((path) => isOn(release, path))
+  return isDecided ? undefined : listUnknownPaths(release).find(decidesStore)
+}
+
+const isOn = ({ overrides }: RenderedRelease, path: Path): boolean => getAtPath(overrides, path) === true
+
+const getSwitchedSection = (path: Path): Path => (path.at(-1) === 'enabled' ? path.slice(0, -1) : path)
 
 /** A variable in a text is rendered as it is written, so its changes show in the manifests. */
 function listUnknownPaths({ catalog, overrides }: RenderedRelease): readonly Path[] {

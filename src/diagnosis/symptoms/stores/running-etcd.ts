@@ -174,7 +174,10 @@ export const runningEtcdSymptoms: readonly Symptom[] = [
     id: 'peer-certificate',
     rankedAs: 'store-or-dependency-failure',
     alsoOccursWithoutVcluster: true,
-    patterns: [badCertificatePattern, /rejected connection.*unknown (?:certificate )?authority/],
+    patterns: [
+      badCertificatePattern,
+      /rejected connection.*(?:unknown (?:certificate|authority)|invalid signature by the client)/,
+    ],
     requiredContextPattern: /etcd|:23(?:79|80)\b|rejected connection/,
     meaning: 'etcd rejects a connection, because the certificates do not match.',
     causes: [

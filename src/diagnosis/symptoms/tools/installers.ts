@@ -12,7 +12,7 @@ const argoCdCliLinePattern = /argocd|"level":"fatal"|FATA\[|level=fatal/
 const helmFailurePattern = combineAlternatives([
   /(?:INSTALLATION|UPGRADE|ROLLBACK) FAILED:/,
   /Error: failed (?:pre|post)-\w+:/, // a hook
-  /(?:[Rr]elease|Upgrade) \S+ failed:/,
+  /(?:[Rr]elease|Upgrade|Rollback) \S+ failed:/,
   /Helm \w+ failed/, // Flux
   /failed to \w+ release:/, // Crossplane
 ])
