@@ -88,13 +88,13 @@ export const listPatchedPaths = (value: Json): readonly Path[] =>
   findPlaceholderPaths(value).filter((path) => isPatchPlaceholder(getAtPath(value, path)))
 
 /** Lists the placeholders of a release that do not end up among its values. */
-export function listReleasePatches(releaseMap: JsonObject, name: string | null): readonly Json[] {
+export function listReleasePatches(releaseMap: JsonObject, name: string | null): readonly string[] {
   const { chart = null, namespace = null, values = null, valuesFrom = null, set = null } = releaseMap
   const setItems = Array.isArray(set)
     ? asList(set).map((item) => (isObject(item) ? { ...item, value: null } : item))
     : set
   const fields = [name, namespace, chart, valuesFrom, setItems, isObject(values) ? null : values]
-  return listPatchedPaths(fields).map((path) => getAtPath(fields, path) ?? null)
+  return listPatchedPaths(fields).map((path) => read.string(fields, path))
 }
 
 /** An Object of provider-kubernetes can copy fields of other objects into its manifest. */
