@@ -210,6 +210,11 @@ describe('a field that Crossplane patches', () => {
       harm: 'would delete all workloads',
     },
     {
+      before: compose(buildEtcd(3)),
+      after: compose(buildRelease({}), embeddedPatch),
+      harm: 'delete all workloads',
+    },
+    {
       before: compose(buildEtcd(3), embeddedPatch),
       after: compose(buildEtcd(1), embeddedPatch),
       harm: 'would break etcd',

@@ -52,20 +52,17 @@ export function replaceUnprovenEffects(
   if (unknownPaths.length === 0) return effects
   const differs = (path: Path): boolean =>
     !isSameJson(getAtPath(from.overrides, path), getAtPath(to.overrides, path))
-  const isUnknown = (path: Path): boolean =>
-    unknownPaths.some((unknownPath) => isPathPrefix(unknownPath, path))
-  const changedUnknownPaths = unknownPaths.filter(differs)
-  const isStoreChangeUnknown =
-    changedUnknownPaths.some(decidesStore) &&
-    Object.values(storeEnabledPaths).every((path) => isUnknown(path) || isOn(from, path) === isOn(to, path))
-  const restsOnPlaceholder = (path: Path): boolean =>
-    (isStoreChangeUnknown && isPathPrefix(path, storePath)) ||
-    changedUnknownPaths.some((unknownPath) => isPathPrefix(getSwitchedSection(unknownPath), path))
-  const provenEffects = effects.filter(({ name, paths }) =>
-    name === 'replicas-refused' && isStoreUnknown(to) ? false : !paths.some(restsOnPlaceholder),
-  )
+  const unknownSections = unknownPaths.filter(differs).map(getSwitchedSection)
+  const isUnknown = (path: Path): boolean => unknownSections.some((section) => isPathPrefix(section, path))
+  const isProven = ({ name, paths }: ChangeEffect): boolean => {
+    if (name === 'replicas-refused' && isStoreUnknown(to)) return false
+    return !paths.some(isUnknown) || paths.some((path) => !isUnknown(path) && differs(path))
+  }
   const uncheckedPaths = listUncheckedValuePaths(from, to)
-  return [...provenEffects, ...uncheckedPaths.map((path) => createEffect('value-not-checked', [path]))]
+  return [
+    ...effects.filter(isProven),
+    ...uncheckedPaths.map((path) => createEffect('value-not-checked', [path])),
+  ]
 }
 
 /** These effects promise something about the pods that holds only for the defaults. */
