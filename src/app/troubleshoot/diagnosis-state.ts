@@ -34,6 +34,10 @@ function followsFromOtherFault(message: MessageWithCauses): boolean {
   return message.next !== null
 }
 
+function canShowCauses(message: MessageWithCauses | null): boolean {
+  return message !== null && !followsFromOtherFault(message)
+}
+
 /** Why a text was not diagnosed. */
 interface InputError {
   readonly kind: 'too-long' | 'too-long-together' | 'no-text' | 'failed'
@@ -222,7 +226,7 @@ export function chooseSymptom(symptomId: string): void {
   cancelDiagnosis()
   const { isTextOld, knownMessage, text } = getState()
   // A text whose causes the user has seen would give the same answer to the new question.
-  const isNewQuestion = isTextOld || (knownMessage !== null && !followsFromOtherFault(knownMessage))
+  const isNewQuestion = isTextOld || canShowCauses(knownMessage)
   if (isNewQuestion) setTextAside()
   setState({
     ...emptyResultState,
@@ -254,9 +258,8 @@ export const showCause = (causeIndex: number): void => setState(buildCauseUpdate
 function buildCauseUpdate(causeIndex: number): StateUpdate {
   const { knownMessage, resultCount } = getState()
   const causes = knownMessage?.answers ?? []
-  const canShowCauses = knownMessage !== null && !followsFromOtherFault(knownMessage)
   return {
-    stage: canShowCauses && causes[causeIndex] !== undefined ? 'answer' : 'more',
+    stage: canShowCauses(knownMessage) && causes[causeIndex] !== undefined ? 'answer' : 'more',
     causeIndex: Math.min(causeIndex, causes.length),
     typedOutput: '',
     inputError: null,

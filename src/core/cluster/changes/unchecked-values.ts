@@ -13,6 +13,7 @@ import {
   isSameJson,
   splitDottedPath,
 } from '../../text/values/tree.ts'
+import { valuePaths } from '../topology/paths.ts'
 import { storeEnabledPaths } from '../topology/stores.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectId } from './effect-kinds.ts'
@@ -22,7 +23,6 @@ import type { RenderedRelease } from './rendered-release.ts'
 // the other release proves neither harm nor safety.
 
 const storePath = splitDottedPath('controlPlane.backingStore')
-const replicasPath = splitDottedPath('controlPlane.statefulSet.highAvailability.replicas')
 
 /** Lists the changed settings whose effect depends on a placeholder. */
 export function listUncheckedValuePaths(from: RenderedRelease, to: RenderedRelease): readonly Path[] {
@@ -30,7 +30,7 @@ export function listUncheckedValuePaths(from: RenderedRelease, to: RenderedRelea
   if (unknownPaths.length === 0) return []
   const storeSwitchPath = findUnknownStoreSwitch(from) ?? findUnknownStoreSwitch(to)
   const sections = unknownPaths.map(getSwitchedSection)
-  if (storeSwitchPath) sections.push(storePath, replicasPath)
+  if (storeSwitchPath) sections.push(storePath, valuePaths.controlPlaneReplicas)
   const changedPaths = diffValues(from.overrides, to.overrides)
     .map(({ path }) => path)
     .filter((path) => sections.some((section) => doPathsOverlap(section, path)))
