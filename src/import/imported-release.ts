@@ -165,14 +165,15 @@ function buildChartAndNameFields(
   }
 }
 
-/** Matches `vcluster` and `loft/vcluster`, but not a path or an archive. */
-const repositoryChartPattern = /^(?:[\w-]+\/)?vcluster$/
+/** Matches `vcluster`, `loft/vcluster` and an OCI address, but not a path or an archive. */
+const repositoryChartPattern = /^(?:(?:loft[\w-]*|vcluster|oci:\/\/\S+)\/)?vcluster$/
 
 /** The vCluster CLI takes the chart of its own version, and unread arguments may name any. */
-function installsNewestChart({ kind, installer, chart, notes }: FoundRelease): boolean {
+function installsNewestChart({ kind, unmergedInputs, chart, notes }: FoundRelease): boolean {
   const usesHelm =
-    kind === 'flux' || kind === 'terraform' || (kind === 'command' && installer?.tool !== 'vcluster')
-  const isFromRepository = !chart.gitChart && repositoryChartPattern.test(chart.name ?? '')
+    kind === 'flux' || kind === 'terraform' || (kind === 'command' && unmergedInputs?.tool === 'helm')
+  const isLocal = Boolean(chart.gitChart) || /^[./]/.test(chart.repository ?? '')
+  const isFromRepository = !isLocal && repositoryChartPattern.test(chart.name ?? '')
   return (
     usesHelm && isFromRepository && chart.version === null && !notes.some((note) => note.mayHideAnySetting)
   )

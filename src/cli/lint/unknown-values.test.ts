@@ -140,6 +140,9 @@ describe('a field that Crossplane patches', () => {
     expect(listErrors(out)).toEqual([rule])
   })
 
+  const volumePatch = patch('values.controlPlane.statefulSet.persistence.volumeClaim.enabled')
+  const buildWithMemory = (memory: string): JsonObject =>
+    buildRelease({ controlPlane: { statefulSet: { resources: { limits: { memory } } } } })
   const versionPatch = patch('chart.version')
   test.each([
     {
@@ -176,6 +179,20 @@ describe('a field that Crossplane patches', () => {
       after: compose(buildRelease({}), patch('namespace')),
       code: 1,
       title: /patch may change/,
+    },
+    {
+      name: 'an upgrade with a patch of all values',
+      before: compose(buildRelease({}), patch('values')),
+      after: compose(buildRelease({}, '0.37.7'), patch('values')),
+      code: 1,
+      title: /cannot be determined|patch may change/,
+    },
+    {
+      name: "a change beside a patch of the volume's switch",
+      before: compose(buildWithMemory('4Gi'), volumePatch),
+      after: compose(buildWithMemory('6Gi'), volumePatch),
+      code: 0,
+      title: /One restart/,
     },
     {
       name: 'a change beside a patch',
@@ -219,6 +236,7 @@ describe('a field that Crossplane patches', () => {
       after: compose(buildEtcd(1), embeddedPatch),
       harm: 'would break etcd',
     },
+    { before: compose(buildEtcd(3)), after: compose(buildEtcd(1), etcdPatch), harm: 'break etcd' },
   ])('hides no literal change beside it that $harm', async ({ before, after, harm }) => {
     const plan = await tryRun(['plan', '--from', 'a.yaml', '--to', 'b.yaml'], {
       'a.yaml': before,
@@ -260,6 +278,8 @@ describe('the chart version', () => {
     ['vcluster --repo https://charts.loft.sh', 1],
     ['vcluster --repo https://charts.loft.sh --version "$V"', 0],
     ['./vcluster', 0],
+    ['charts/vcluster', 0],
+    ['oci://ghcr.io/loft-sh/charts/vcluster', 1],
   ])('is the newest only if Helm takes that: %s', async (chart, code) => {
     const script = `helm install elm ${chart} --set controlPlane.statefulSet.image.repository=loft-sh/vcluster\n`
     expect(await tryRun(['lint', 'up.sh'], { 'up.sh': script })).toMatchObject({ code })

@@ -191,7 +191,7 @@ function describePatch(patch: Json, oldValue: Json = null): string {
     read.string(patch, ['fromFieldPath']) ||
     read.string(patch, ['combine', 'variables', '0', 'fromFieldPath'])
   const checksum = sha256(JSON.stringify([hashPatch(asMap(patch)), oldValue], sortKeys)).slice(0, 4)
-  return createPatchPlaceholder(checksum, source.slice(0, maxShownSourceLength))
+  return createPatchPlaceholder(checksum, source.slice(0, maxShownSourceLength), oldValue)
 }
 
 const hashPatch = memoizePerObject((patch: JsonObject) =>

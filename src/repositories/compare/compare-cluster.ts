@@ -27,7 +27,7 @@ export type UnknownReason =
   | 'encrypted'
   // The cluster refers to a different set of values that we cannot read, such as another Secret.
   | 'references'
-  // A patch of Crossplane changes that sets its name, namespace, chart or all values, or the base below it.
+  // A patch of Crossplane may change its name, namespace, chart or all values.
   | 'patches'
   // Something that we could not evaluate changes: a variable of its script, or a gap in its file.
   | 'inputs'
@@ -196,7 +196,9 @@ function reportUpdate(
   if (wrapperNotes.length > 0) unknownReasons.push('wrapper')
   if (changedEncryptedNames.length > 0) unknownReasons.push('encrypted')
   if (!haveSameUnreadableSources(before, after)) unknownReasons.push('references')
-  if (before.importedRelease.releasePatches !== after.importedRelease.releasePatches)
+  const { releasePatches, notes } = after.importedRelease
+  const mayPatchSetAnything = Boolean(releasePatches) && notes.some((note) => note.mayHideAnySetting)
+  if (before.importedRelease.releasePatches !== releasePatches || (mayPatchSetAnything && !hasSameSettings))
     unknownReasons.push('patches')
   // The file has changed in a part that we cannot evaluate, although the evaluated settings are the same.
   const hasChangeOnlyInGap = hasSameSettings && hasChangedGapInFile

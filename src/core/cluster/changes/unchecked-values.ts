@@ -1,9 +1,10 @@
 import { findChartSetting } from '../../chart/catalog/fields.ts'
-import type { Path } from '../../text/json.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
 import {
   findPlaceholderPaths,
   getPlaceholderSection,
   isPatchPlaceholder,
+  readPatchedSwitchBase,
 } from '../../text/values/placeholders.ts'
 import {
   diffValues,
@@ -11,7 +12,9 @@ import {
   getAtPath,
   isPathPrefix,
   isSameJson,
+  setAtPath,
   splitDottedPath,
+  unsetAtPath,
 } from '../../text/values/tree.ts'
 import { valuePaths } from '../topology/paths.ts'
 import { storeEnabledPaths } from '../topology/stores.ts'
@@ -19,10 +22,20 @@ import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectId } from './effect-kinds.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 
-// A release is rendered with the chart default in place of `enabled: ${ETCD}`. Comparing that default with
-// the other release proves neither harm nor safety.
+// A release is rendered with an assumed value in place of `enabled: ${ETCD}`. Comparing that value with the
+// other release proves neither harm nor safety.
 
 const storePath = splitDottedPath('controlPlane.backingStore')
+
+/** Gives each unknown switch the base value of its patch, or else the chart default. */
+export function assumeUnknownSwitches(overrides: JsonObject): JsonObject {
+  return findPlaceholderPaths(overrides)
+    .filter((path) => path.at(-1) === 'enabled')
+    .reduce((values, path) => {
+      const base = readPatchedSwitchBase(getAtPath(overrides, path))
+      return base === undefined ? unsetAtPath(values, path) : setAtPath(values, path, base)
+    }, overrides)
+}
 
 /** Lists the changed settings whose effect depends on a placeholder. */
 export function listUncheckedValuePaths(from: RenderedRelease, to: RenderedRelease): readonly Path[] {
@@ -50,13 +63,19 @@ export function replaceUnprovenEffects(
 ): readonly ChangeEffect[] {
   const unknownPaths = [from, to].flatMap(listUnknownPaths)
   if (unknownPaths.length === 0) return effects
-  const differs = (path: Path): boolean =>
-    !isSameJson(getAtPath(from.overrides, path), getAtPath(to.overrides, path))
-  const unknownSections = unknownPaths.filter(differs).map(getSwitchedSection)
-  const isUnknown = (path: Path): boolean => unknownSections.some((section) => isPathPrefix(section, path))
+  const differs = (field: 'overrides' | 'effectiveValues', path: Path): boolean =>
+    !isSameJson(getAtPath(from[field], path), getAtPath(to[field], path))
+  const changedUnknownPaths = unknownPaths.filter((path) => differs('overrides', path))
+  // The effect of a switch may name its whole section.
+  const isUnknown = (path: Path): boolean =>
+    changedUnknownPaths.some(
+      (unknownPath) => isPathPrefix(unknownPath, path) || isSameJson(getSwitchedSection(unknownPath), path),
+    )
+  const isLiteralChange = (path: Path): boolean =>
+    !isUnknown(path) && differs('overrides', path) && differs('effectiveValues', path)
   const isProven = ({ name, paths }: ChangeEffect): boolean => {
     if (name === 'replicas-refused' && isStoreUnknown(to)) return false
-    return !paths.some(isUnknown) || paths.some((path) => !isUnknown(path) && differs(path))
+    return !paths.some(isUnknown) || paths.some(isLiteralChange)
   }
   const uncheckedPaths = listUncheckedValuePaths(from, to)
   return [
@@ -99,7 +118,9 @@ function listUnknownPaths({ catalog, overrides }: RenderedRelease): readonly Pat
     .filter(
       (path) =>
         isPatchPlaceholder(getAtPath(overrides, path)) ||
-        ['boolean', 'integer', 'object'].includes(findChartSetting(catalog, path)?.type ?? ''),
+        ['boolean', 'string|boolean', 'integer', 'object'].includes(
+          findChartSetting(catalog, path)?.type ?? '',
+        ),
     )
     .map(getPlaceholderSection)
 }

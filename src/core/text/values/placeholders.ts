@@ -96,11 +96,23 @@ export const getPlaceholderSection = (placeholderPath: Path): Path =>
 
 const patchPlaceholderStart = '${patch '
 
-/** Our stand-in for a field that Crossplane patches: `${patch 3fa2 from spec.size}`. */
-export const createPatchPlaceholder = (checksum: string, source: string): string =>
-  `${patchPlaceholderStart}${checksum} from ${source.replaceAll('[', '.').replaceAll(/[^\w./-]/g, '')}}`
+/**
+ * Our stand-in for a field that Crossplane patches: `${patch 3fa2 from spec.size}`. A switch keeps its base
+ * value in sight, which is never a secret: `${patch 3fa2 from spec.ha or true}`.
+ */
+export function createPatchPlaceholder(checksum: string, source: string, base: Json): string {
+  const shownSource = source.replaceAll('[', '.').replaceAll(/[^\w./-]/g, '')
+  const fallback = typeof base === 'boolean' ? ` or ${String(base)}` : ''
+  return `${patchPlaceholderStart}${checksum} from ${shownSource}${fallback}}`
+}
 
-export const isPatchPlaceholder = (value: Json | undefined): boolean =>
+/** Returns the base value of a patched switch; undefined for any other value. */
+export function readPatchedSwitchBase(value: Json | undefined): boolean | undefined {
+  const word = isPatchPlaceholder(value) ? / or (true|false)\}$/.exec(value)?.[1] : undefined
+  return word === undefined ? undefined : word === 'true'
+}
+
+export const isPatchPlaceholder = (value: Json | undefined): value is `\${patch ${string}` =>
   typeof value === 'string' && value.startsWith(patchPlaceholderStart)
 
 /** `{{ … }}` in a `manifestsTemplate` is not a placeholder, because the chart renders it itself. */
