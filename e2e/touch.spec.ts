@@ -8,9 +8,11 @@ const turned = { width: 1180, height: 820 }
 
 const button = ({ output }: Wizard, name: string) => output.getByRole('button', { name, exact: true })
 
-/** The editor would start to load when the page is idle. */
+/** The editor would start to load when the page is idle, or after 2 seconds without idle time. */
 const waitUntilIdle = (page: Page) =>
-  page.evaluate(() => new Promise((resolve) => setTimeout(() => requestIdleCallback(resolve), 500)))
+  page.evaluate(
+    () => new Promise((resolve) => setTimeout(() => requestIdleCallback(resolve, { timeout: 2000 }), 500)),
+  )
 
 test('a window that widens keeps its text area, and then gets the editor', async ({ wizard, page }) => {
   await page.setViewportSize(upright)
