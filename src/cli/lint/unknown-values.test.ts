@@ -245,6 +245,49 @@ describe('a field that Crossplane patches', () => {
     expect(plan.out).toContain(harm)
   })
 
+  const withoutVolume = (enabled: Json, memory: string): JsonObject => ({
+    statefulSet: { persistence: { volumeClaim: { enabled } }, resources: { limits: { memory } } },
+  })
+  const deployedEtcd = { backingStore: { etcd: { deploy: { enabled: true } } } }
+  const k3s = { controlPlane: { distro: { k3s: { enabled: true } } } }
+  const k3sPatch = patch('values.controlPlane.distro.k3s.enabled')
+  test.each([
+    {
+      name: 'a variable may turn the volume off',
+      before: compose(buildRelease({ controlPlane: withoutVolume('${V:=false}', '4Gi') })),
+      after: compose(buildRelease({ controlPlane: withoutVolume('${V:=false}', '6Gi') })),
+      text: 'delete all workloads',
+    },
+    {
+      name: 'a patched store may need the volume',
+      before: compose(
+        buildRelease({ controlPlane: { ...deployedEtcd, ...withoutVolume(true, '4Gi') } }),
+        etcdPatch,
+      ),
+      after: compose(
+        buildRelease({ controlPlane: { ...deployedEtcd, ...withoutVolume(false, '4Gi') } }),
+        etcdPatch,
+      ),
+      text: 'Not fully checked',
+    },
+    {
+      name: 'the section of a variable is misspelt',
+      before: compose(buildRelease({})),
+      after: compose(buildRelease({ controlPlane: { ingres: { enabled: '${V}' } } })),
+      text: 'is rejected',
+    },
+    {
+      name: 'the new chart lacks a patched distro',
+      before: compose(buildRelease(k3s, '0.32.1'), k3sPatch),
+      after: compose(buildRelease(k3s, '0.33.1'), k3sPatch),
+      text: 'cannot be undone',
+    },
+  ])('lets no plan pass if $name', async ({ before, after, text }) => {
+    const files = { 'a.yaml': before, 'b.yaml': after }
+    const plan = await tryRun(['plan', '--from', 'a.yaml', '--to', 'b.yaml'], files)
+    expect(plan).toMatchObject({ code: 1, out: expect.stringContaining(text) })
+  })
+
   test('leaves a warning for an error that depends on it', async () => {
     const { out } = await tryRun(['lint', 'c.yaml'], { 'c.yaml': compose(buildReplicated(false), etcdPatch) })
     expect(out).toMatch(/ warning ha-sqlite-replicas .*depends on a value/)

@@ -1,3 +1,4 @@
+import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { findChartSetting } from '../../chart/catalog/fields.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import {
@@ -26,11 +27,17 @@ import type { RenderedRelease } from './rendered-release.ts'
 // other release proves neither harm nor safety.
 
 const storePath = splitDottedPath('controlPlane.backingStore')
+const persistencePath = splitDottedPath('controlPlane.statefulSet.persistence')
+const switchTypes = ['boolean', 'string|boolean']
 
-/** Gives each unknown switch the base value of its patch, or else the chart default. */
-export function assumeUnknownSwitches(overrides: JsonObject): JsonObject {
+/**
+ * Gives each patched switch its base value, or else the chart default, as Crossplane does without the patch's
+ * input. A variable has no such value, and a key that the chart lacks must stay to be rejected.
+ */
+export function assumePatchedSwitches(overrides: JsonObject, catalog: Catalog): JsonObject {
   return findPlaceholderPaths(overrides)
-    .filter((path) => path.at(-1) === 'enabled')
+    .filter((path) => path.at(-1) === 'enabled' && isPatchPlaceholder(getAtPath(overrides, path)))
+    .filter((path) => switchTypes.includes(findChartSetting(catalog, path)?.type ?? ''))
     .reduce((values, path) => {
       const base = readPatchedSwitchBase(getAtPath(overrides, path))
       return base === undefined ? unsetAtPath(values, path) : setAtPath(values, path, base)
@@ -43,7 +50,7 @@ export function listUncheckedValuePaths(from: RenderedRelease, to: RenderedRelea
   if (unknownPaths.length === 0) return []
   const storeSwitchPath = findUnknownStoreSwitch(from) ?? findUnknownStoreSwitch(to)
   const sections = unknownPaths.map(getSwitchedSection)
-  if (storeSwitchPath) sections.push(storePath, valuePaths.controlPlaneReplicas)
+  if (storeSwitchPath) sections.push(storePath, persistencePath, valuePaths.controlPlaneReplicas)
   const changedPaths = diffValues(from.overrides, to.overrides)
     .map(({ path }) => path)
     .filter((path) => sections.some((section) => doPathsOverlap(section, path)))
@@ -75,6 +82,8 @@ export function replaceUnprovenEffects(
     !isUnknown(path) && differs('overrides', path) && differs('effectiveValues', path)
   const isProven = ({ name, paths }: ChangeEffect): boolean => {
     if (name === 'replicas-refused' && isStoreUnknown(to)) return false
+    // Without these, the plan would offer a rollback past a point of no return.
+    if (name === 'distro-converted' || name === 'distro-converted-late') return true
     return !paths.some(isUnknown) || paths.some(isLiteralChange)
   }
   const uncheckedPaths = listUncheckedValuePaths(from, to)
@@ -118,9 +127,7 @@ function listUnknownPaths({ catalog, overrides }: RenderedRelease): readonly Pat
     .filter(
       (path) =>
         isPatchPlaceholder(getAtPath(overrides, path)) ||
-        ['boolean', 'string|boolean', 'integer', 'object'].includes(
-          findChartSetting(catalog, path)?.type ?? '',
-        ),
+        [...switchTypes, 'integer', 'object'].includes(findChartSetting(catalog, path)?.type ?? ''),
     )
     .map(getPlaceholderSection)
 }
