@@ -282,6 +282,12 @@ describe('a field that Crossplane patches', () => {
       after: compose(buildRelease(k3s, '0.33.1'), k3sPatch),
       text: 'cannot be undone',
     },
+    {
+      name: 'a patched distro may bar the way back',
+      before: compose(buildRelease(k3s, '0.32.1'), k3sPatch),
+      after: compose(buildRelease(k3s, '0.33.1'), k3sPatch),
+      text: 'Point of no return',
+    },
   ])('lets no plan pass if $name', async ({ before, after, text }) => {
     const files = { 'a.yaml': before, 'b.yaml': after }
     const plan = await tryRun(['plan', '--from', 'a.yaml', '--to', 'b.yaml'], files)

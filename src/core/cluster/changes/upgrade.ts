@@ -101,7 +101,10 @@ function keepMostSevereOfDuplicates(effects: readonly ChangeEffect[]): ChangeEff
 
 /** Works out how an upgrade can be rolled back, by analysing the reverse change. */
 export function analyseRollback({ from, to }: Pick<Upgrade, 'from' | 'to'>): RollbackAnalysis {
-  const reverseEffects = listChangeEffects(to, from).filter((effect) => !isRejectedByHost(effect))
+  // A way back that may do harm must not be offered as a plain rollback.
+  const reverseEffects = listChangeEffects(to, from, [], { keepsUnproven: true }).filter(
+    (effect) => !isRejectedByHost(effect),
+  )
   const effects = reverseEffects.filter((effect) => isIrreversible(effect) || isAcceptedButDamaging(effect))
   if (effects.some(isIrreversible)) return { kind: 'reinstall', effects }
   const mustRestoreData = effects.some(({ severity }) => severity === 'error')
