@@ -10,6 +10,7 @@ import { isMinorAtLeast } from '../../src/core/text/formats/minor.ts'
 import type { Json, JsonObject } from '../../src/core/text/json.ts'
 import { setAtPath, splitDottedPath } from '../../src/core/text/values/tree.ts'
 import { recordOf, renderWithHelm } from '../test/helm-check/renderings.ts'
+import { listTaggedVersions, runGit } from './checkout.ts'
 
 // Records the output of `helm template` for the releases on both sides of every change that a patch release
 // made to the chart, and writes it to `src/core/chart/corpus/patch-releases.jsonl.br`.
@@ -86,27 +87,56 @@ const probes: readonly Probe[] = [
     minors: ['0.33', '0.34'],
     settings: { 'experimental.virtualClusterKubeConfig.clientCAKey': '/pki/ca.key' },
   },
+  {
+    id: 'snapshots',
+    minors: ['0.36', '0.36'],
+    settings: {
+      'sync.toHost': { volumeSnapshots: { enabled: true }, volumeSnapshotContents: { enabled: true } },
+    },
+  },
+  ...['1m', ''].map((interval): Probe => ({
+    id: `interval-${interval}`,
+    minors: ['0.36', '0.37'],
+    settings: { 'controlPlane.serviceMonitor': { enabled: true, interval } },
+  })),
+  {
+    id: 'reserved-name',
+    minors: ['0.36', '0.37'],
+    settings: { 'controlPlane.statefulSet.env': [{ name: 'LOFT_LOG_FILE', value: '/tmp/log' }] },
+  },
+  {
+    id: 'sqlite-without-volume',
+    minors: ['0.36', '0.37'],
+    settings: { 'controlPlane.statefulSet.persistence.volumeClaim.enabled': false },
+  },
+  {
+    id: 'mapped-secret',
+    minors: ['0.37', '0.38'],
+    settings: {
+      'sync.fromHost.secrets': { enabled: true, mappings: { byName: { 'certs/tls': 'web/tls' } } },
+    },
+  },
+  {
+    id: 'dns-autoscaling',
+    minors: ['0.37', '0.38'],
+    settings: { 'controlPlane.coredns.deployment.autoscaling.enabled': true },
+  },
 ]
-
-const runGit = (...args: string[]): Buffer =>
-  execFileSync('git', ['-C', checkout, ...args], { maxBuffer: 2 ** 28 })
 
 /** Lists the releases of a minor version whose chart differs from the previous or the next one. */
 function listBoundaryReleases(minor: string): string[] {
-  const tags = String(runGit('tag', '--list', `v${minor}.*`, '--sort=version:refname'))
-    .split('\n')
-    .filter((tag) => /^v[\d.]+$/.test(tag))
+  const versions = listTaggedVersions(checkout, minor)
   const files = ['chart/templates', 'chart/values.yaml', 'chart/values.schema.json']
-  const contents = tags.map((tag) => String(runGit('ls-tree', tag, ...files)))
+  const contents = versions.map((version) => String(runGit(checkout, 'ls-tree', `v${version}`, ...files)))
   const isBoundary = (index: number): boolean =>
     [contents[index - 1], contents[index + 1]].some((other) => other && other !== contents[index])
-  return tags.filter((_, index) => isBoundary(index)).map((tag) => tag.slice(1))
+  return versions.filter((_, index) => isBoundary(index))
 }
 
 async function recordRelease(minor: string, version: string): Promise<RecordedHelmCase[]> {
   const folder = mkdtempSync(join(tmpdir(), 'chart-'))
   try {
-    execFileSync('tar', ['-x', '-C', folder], { input: runGit('archive', `v${version}:chart`) })
+    execFileSync('tar', ['-x', '-C', folder], { input: runGit(checkout, 'archive', `v${version}:chart`) })
     // The version is filled in only when the chart is published.
     const chartFile = join(folder, 'Chart.yaml')
     writeFileSync(chartFile, readFileSync(chartFile, 'utf8').replace(/^version: .*/m, `version: ${version}`))

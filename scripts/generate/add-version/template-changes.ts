@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { loadChartOfMinor } from '../../../src/core/chart/load-version.ts'
 import type { ChartPackageFile, OpenedChartPackage } from '../../../src/core/chart/package/open-package.ts'
 import type { Manifest, RenderResult } from '../../../src/core/chart/render/chart.ts'
+import { compareMinors } from '../../../src/core/text/formats/minor.ts'
 import type { Json } from '../../../src/core/text/json.ts'
 import { isSameJson } from '../../../src/core/text/values/tree.ts'
 import { readValues } from '../../../src/core/text/values/yaml.ts'
@@ -28,11 +29,12 @@ export const computeDigests = (files: readonly ChartPackageFile[]): TemplateDige
 export const readDigests = (): Readonly<Record<string, TemplateDigests>> =>
   JSON.parse(readFileSync(digestsFile, 'utf8')) as Record<string, TemplateDigests>
 
-/** Stores the digests of a release, with one line for each release. */
+/** Stores the digests of the newest release of a minor version, with one line for each. */
 export function storeDigests(version: string, digests: TemplateDigests): void {
-  const rows = Object.entries({ ...readDigests(), [version]: digests }).map(
-    ([release, files]) => `  "${release}": ${JSON.stringify(files)}`,
-  )
+  const others = Object.entries(readDigests()).filter(([release]) => compareMinors(release, version) !== 0)
+  const rows = [...others, [version, digests] as const]
+    .toSorted(([a], [b]) => compareMinors(a, b))
+    .map(([release, files]) => `  "${release}": ${JSON.stringify(files)}`)
   writeFileSync(digestsFile, `{\n${rows.join(',\n')}\n}\n`)
 }
 
