@@ -7,7 +7,7 @@ import {
   releaseCandidateMinors,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
+import { formatChartChoice, listOfferedChartIds } from '../../core/chart/releases/resolve-version.ts'
 
 // The model of the tab "Compare". It holds the selected baseline, and builds the two configurations that are
 // compared: the "sides", `from` and `to`.
@@ -105,8 +105,8 @@ export function buildComparisonSides(
   const { baseline } = selection
   if (baseline === 'version') return buildVersionSides(selection, config)
   const title = isShowingLink
-    ? t`the shared version (${formatChartVersion(config.chart)})`
-    : t`your values (${formatChartVersion(config.chart)})`
+    ? t`the shared version (${formatChartChoice(config)})`
+    : t`your values (${formatChartChoice(config)})`
   const to: ComparisonSide = { title, config }
 
   // Until the user selects a baseline, a shared link is compared with the user's draft, and anything else
@@ -115,14 +115,14 @@ export function buildComparisonSides(
   if (draftConfig && wantsDraft) {
     return {
       baseline: 'yours',
-      from: { title: t`your version (${formatChartVersion(draftConfig.chart)})`, config: draftConfig },
+      from: { title: t`your version (${formatChartChoice(draftConfig)})`, config: draftConfig },
       to,
     }
   }
   if (linkConfig && baseline === 'link') {
     return {
       baseline,
-      from: { title: t`the shared version (${formatChartVersion(linkConfig.chart)})`, config: linkConfig },
+      from: { title: t`the shared version (${formatChartChoice(linkConfig)})`, config: linkConfig },
       to,
     }
   }
@@ -140,7 +140,7 @@ export function buildComparisonSides(
     }
   }
   const defaultsSide: ComparisonSide = {
-    title: t`the defaults of ${formatChartVersion(config.chart)}`,
+    title: t`the defaults of ${formatChartChoice(config)}`,
     config: withChartAndValues(config, { chart: config.chart, values: {} }),
   }
   return {
@@ -154,7 +154,7 @@ export function buildComparisonSides(
 /** Both sides of a comparison with another chart version. */
 function buildVersionSides(selection: ComparisonSelection, config: Config): ComparisonSides {
   const otherMinor = resolveOtherMinor(selection, config.chart)
-  const currentSide: ComparisonSide = { title: t`${formatChartVersion(config.chart)} (current)`, config }
+  const currentSide: ComparisonSide = { title: t`${formatChartChoice(config)} (current)`, config }
   const otherSide: ComparisonSide = {
     title: t`${formatChartVersion(otherMinor)} (other)`,
     config: { ...config, chart: otherMinor },

@@ -111,14 +111,14 @@ async function formatValuesFile(config: Config): Promise<string> {
  * Returns a line such as `nodes: 3` for each difference from the default chart version, release and host
  * cluster.
  */
-function describeNonDefaults({ chart: chartMinor, release, cluster }: Config): readonly string[] {
+function describeNonDefaults({ chart: chartMinor, version, release, cluster }: Config): readonly string[] {
   // The running release (`previous`) is described by `describeRunningRelease`.
   const { previous: _, fleet, ...hostCluster } = cluster
   const defaultsByName = new Map<string, unknown>(
     Object.entries({ ...defaultConfig.release, ...defaultConfig.cluster }),
   )
   const lines: string[] = []
-  if (chartMinor !== defaultConfig.chart) lines.push(`chart: ${chartMinor}`)
+  if (version || chartMinor !== defaultConfig.chart) lines.push(`chart: ${version ?? chartMinor}`)
   for (const [name, value] of Object.entries({ ...release, ...hostCluster })) {
     const isDefault = defaultsByName.has(name) && defaultsByName.get(name) === value
     if (!isDefault) lines.push(`${labelsByFieldName[name] ?? name}: ${String(value)}`)

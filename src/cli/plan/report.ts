@@ -90,6 +90,11 @@ function describeAssumptions(change: ChangeDetails): readonly string[] {
       `The running version is not known. This plan assumes ${change.from.catalog.chartVersion}, and is wrong for any other. Set it with --from-chart.`,
     )
   }
+  if (change.isPatchAssumed) {
+    sentences.push(
+      `The running patch release is not known. This plan assumes ${change.from.catalog.chartVersion}. Set it with --from-chart.`,
+    )
+  }
   const placeholders = listPlaceholders(change)
   if (placeholders.length > 0) {
     const words = placeholders.map(({ word }) => word).join(' and ')

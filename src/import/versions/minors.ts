@@ -15,22 +15,8 @@ import { findChartSetting } from '../../core/chart/catalog/fields.ts'
 // Works out which minor versions of the chart (such as 0.36) accept a set of values. It uses the tree of
 // known settings, in which each node has the first and the last minor version with that setting.
 
-/** A setting that the schema of some charts still lists, although their templates reject it. */
-interface RejectedSetting {
-  readonly dottedPath: string
-  readonly firstMinor: string
-  /** Null if the latest chart still rejects it. */
-  readonly lastMinor: string | null
-}
-
-/** Source: chart/templates/_validate.tpl of these versions. */
-const rejectedSettings: readonly RejectedSetting[] = [
-  { dottedPath: 'deploy.volumeSnapshotController', firstMinor: '0.36', lastMinor: null },
-  { dottedPath: 'sync.toHost.volumeSnapshots', firstMinor: '0.36', lastMinor: '0.36' },
-  { dottedPath: 'sync.toHost.volumeSnapshotContents', firstMinor: '0.36', lastMinor: '0.36' },
-  { dottedPath: 'sync.fromHost.volumeSnapshotClasses', firstMinor: '0.36', lastMinor: '0.36' },
-  { dottedPath: 'rbac.enableVolumeSnapshotRules', firstMinor: '0.36', lastMinor: '0.36' },
-]
+/** From 0.36, the schema still lists this setting, but templates/_validate.tpl rejects it. */
+const rejectedPath = splitDottedPath('deploy.volumeSnapshotController')
 
 /** The result is cached, because it is needed for every key of every file. */
 const listMinorsWithoutSetting = memoizePerObject((setting: KnownSettingsTree) =>
@@ -114,13 +100,8 @@ export async function findTargetAndCompatibleMinors(
   }
 }
 
-function countRejectedSettings(values: JsonObject, minor: string): number {
-  const usedSettings = rejectedSettings.filter(({ dottedPath, firstMinor, lastMinor }) => {
-    if (!isMinorInRange(minor, firstMinor, lastMinor)) return false
-    return getAtPath(values, splitDottedPath(dottedPath)) !== undefined
-  })
-  return usedSettings.length
-}
+const countRejectedSettings = (values: JsonObject, minor: string): number =>
+  Number(isMinorAtLeast(minor, '0.36') && getAtPath(values, rejectedPath) !== undefined)
 
 /** Checks whether a minor version of the chart has a setting. */
 export function existsInMinor(setting: KnownSettingsTree | null | undefined, minor: string): boolean {

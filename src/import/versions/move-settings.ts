@@ -1,6 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import type { Catalog } from '../../core/chart/catalog/catalog.ts'
-import { loadCatalog } from '../../core/chart/catalog/load-catalog.ts'
+import { describeSettingOfLaterPatch } from '../../core/chart/catalog/later-patch.ts'
+import { loadExactCatalog } from '../../core/chart/catalog/load-catalog.ts'
 import { type KnownSettingsTree, loadKnownSettingsTree } from '../../core/chart/catalog/lifetimes.ts'
 import { migrateValues, type SettingMove } from '../../core/chart/catalog/migrate.ts'
 import { applyMove, findSettingMove } from '../../core/chart/catalog/moves.ts'
@@ -22,7 +23,7 @@ import { convertLegacyExcerpt } from '../legacy/convert-legacy.ts'
 import { isLegacySettingPath } from '../legacy/legacy-format.ts'
 import { listCompatibleMinors, existsInMinor } from './minors.ts'
 import { listUnknownKeyNotes } from '../notes/unknown-key-notes.ts'
-import type { ImportedRelease, ImportNote } from '../result.ts'
+import { createCautionNote, type ImportedRelease, type ImportNote } from '../result.ts'
 import { formatChartVersion, isChartPackageId } from '../../core/text/formats/minor.ts'
 import { findChartSetting } from '../../core/chart/catalog/fields.ts'
 
@@ -41,10 +42,17 @@ interface TargetChart {
 /**
  * Migrates the values and their text, with a note for each moved or dropped setting. Misspelled keys and
  * settings of later charts stay where they are, and are noted as unknown.
+ * @param version the patch release of the target, if one is stated
  */
-export async function migrateSettingsToTargetMinor(release: ImportedRelease): Promise<ImportedRelease> {
+export async function migrateSettingsToTargetMinor(
+  release: ImportedRelease,
+  version = release.exactChartVersion,
+): Promise<ImportedRelease> {
   const { targetMinor } = release
-  const [catalog, knownSettings] = await Promise.all([loadCatalog(targetMinor), loadKnownSettingsTree()])
+  const [catalog, knownSettings] = await Promise.all([
+    loadExactCatalog(targetMinor, version),
+    loadKnownSettingsTree(),
+  ])
   // A key that looks misplaced may be a new setting of a chart that we lack.
   if (!catalog || release.missingChartVersion) return release
 
@@ -57,6 +65,7 @@ export async function migrateSettingsToTargetMinor(release: ImportedRelease): Pr
     ...migration.droppedPaths.map((path) => createDropNote(path, targetMinor)),
     ...listDistroNotes(release.values, values),
     ...unknownKeyMoveNotes,
+    ...listLaterPatchNotes(values, catalog),
   ]
   if (changeNotes.length === 0) return release
 
@@ -165,3 +174,10 @@ function listDistroNotes(oldValues: JsonObject, newValues: JsonObject): readonly
     return [{ kind: 'not-converted', path, message }]
   })
 }
+
+/** The notes about unknown keys know only the newest patch release of each minor version. */
+const listLaterPatchNotes = (values: JsonObject, catalog: Catalog): readonly ImportNote[] =>
+  diffValues({}, values).flatMap(({ path }) => {
+    const message = describeSettingOfLaterPatch(catalog, path)
+    return message === null ? [] : createCautionNote(message)
+  })

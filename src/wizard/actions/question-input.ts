@@ -3,6 +3,7 @@ import {
   type Catalog,
   isSameJson,
   getAtPath,
+  getCatalogToInstall,
   type Manifest,
   deriveValuesView,
   type Edit,
@@ -45,7 +46,7 @@ export function buildFormState(
   config: Config,
   { getCatalog, renderManifests }: ActionEnvironment,
 ): FormState {
-  const catalog = getCatalog(config.chart)
+  const catalog = getCatalogToInstall(config, getCatalog(config.chart))
   let installation: FormView['installation'] = null
   const view: FormView = {
     ...deriveValuesView(config, catalog),

@@ -1,5 +1,4 @@
 import {
-  formatChartVersion,
   findClusterComponentsInView,
   readClusterDataVolumes,
   diffValues,
@@ -15,6 +14,7 @@ import {
   type Path,
   resolveDeploymentMode,
 } from '../../core/index.ts'
+import { formatChartChoice } from '../../core/chart/releases/resolve-version.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { getReplicasPath } from '../form/pod-components.ts'
 import type { FormState, QuestionEntry } from '../form/step.ts'
@@ -101,7 +101,7 @@ function describeNewVersion({
 }: AnswerEvent): string | null {
   if (questionId !== questionIds.distribution) return null
   if (stateBefore.config.chart === stateAfter.config.chart) return null
-  return t`the version is now vCluster ${formatChartVersion(currentState.config.chart)}`
+  return t`the version is now vCluster ${formatChartChoice(currentState.config)}`
 }
 
 /** A new backing store is worth a mention, because it cannot be changed after installation. */

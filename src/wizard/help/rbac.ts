@@ -31,6 +31,6 @@ export const rbacHelp: HelpTable = nestHelp('rbac', {
     help: 'Permissions that volume snapshots need.',
   },
   'enableVolumeSnapshotRules.enabled': {
-    help: 'Adds permissions for volume snapshots. With auto, they are omitted for private nodes. Chart 0.36 rejects it.',
+    help: 'Adds permissions for volume snapshots. With auto, they are omitted for private nodes. Not in 0.36.0 and 0.36.1.',
   },
 })

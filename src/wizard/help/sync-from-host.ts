@@ -130,7 +130,7 @@ export const syncFromHostHelp: HelpTable = nestHelp('sync.fromHost', {
   ...buildFromHostKindHelp({
     path: 'volumeSnapshotClasses',
     pluralName: 'VolumeSnapshotClasses',
-    switchHelp: 'Syncs volume snapshot classes to the virtual cluster. Chart 0.36 rejects it.',
+    switchHelp: 'Syncs volume snapshot classes to the virtual cluster. Not in 0.36.0 and 0.36.1.',
   }),
   ...buildFromHostKindHelp({
     path: 'configMaps',

@@ -253,12 +253,12 @@ export const syncToHostHelp: HelpTable = {
     ...buildToHostKindHelp({
       path: 'volumeSnapshots',
       pluralName: 'VolumeSnapshots',
-      switchHelp: 'Syncs volume snapshots to the host cluster. Chart 0.36 rejects it.',
+      switchHelp: 'Syncs volume snapshots to the host cluster. Not in 0.36.0 and 0.36.1.',
     }),
     ...buildToHostKindHelp({
       path: 'volumeSnapshotContents',
       pluralName: 'VolumeSnapshotContents',
-      switchHelp: 'Syncs volume snapshot contents to the host cluster. Chart 0.36 rejects it.',
+      switchHelp: 'Syncs volume snapshot contents to the host cluster. Not in 0.36.0 and 0.36.1.',
     }),
     ...buildToHostKindHelp({
       path: 'namespaces',

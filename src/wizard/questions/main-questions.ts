@@ -43,7 +43,11 @@ import {
   defineQuestion,
   type CompleteQuestion,
 } from './question.ts'
-import { listSelectableChartIds } from '../../core/chart/releases/resolve-version.ts'
+import {
+  formatChartChoice,
+  getChartChoice,
+  listSelectableChartIds,
+} from '../../core/chart/releases/resolve-version.ts'
 
 // Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
 // has its own React component, unlike the questions that are entries of a step's form.
@@ -210,7 +214,7 @@ export const mainQuestions: readonly CompleteQuestion[] = [
   defineQuestion({
     behaviour: buildDelegatingQuestion({
       id: 'chart',
-      read: ({ config }) => config.chart,
+      read: ({ config }) => getChartChoice(config),
       targetQuestion: chartAndDistroQuestion,
       toTargetAnswer: toChartVersionAnswer,
     }),
@@ -219,8 +223,8 @@ export const mainQuestions: readonly CompleteQuestion[] = [
     paths: [],
     dependsOnPaths: componentPaths,
     answers: listChartVersionAnswers,
-    describe: ({ config }) => formatChartVersion(config.chart),
-    describeForStepList: ({ config }) => `vCluster ${formatChartVersion(config.chart)}`,
+    describe: ({ config }) => formatChartChoice(config),
+    describeForStepList: ({ config }) => `vCluster ${formatChartChoice(config)}`,
   }),
 
   defineQuestion({

@@ -6,7 +6,7 @@ import {
   resolveVersion,
   getVersionOfChart,
 } from '../../../core/chart/releases/resolve-version.ts'
-import { type Config, isChartPackageId, type LoadedChart, readFileHeader } from '../../../core/index.ts'
+import { type Config, isChartPackageId, type LoadedChart } from '../../../core/index.ts'
 
 // Gives the core the releases that are published with the site, in `charts/`. Saved work depends on them, so
 // the page keeps copies. The service worker cannot: it misses the first visit, and each build has a new
@@ -93,31 +93,23 @@ async function readCopy(name: string): Promise<Response | undefined> {
 }
 
 /**
- * Moves work that has only a minor version to the newest patch release, and to the package of that release if
- * the built-in chart differs. Returns the same object if nothing changes.
+ * Moves work that has only a minor version to the newest patch release, and any work to the package of its
+ * release if the site lists one. Returns the same object if nothing changes.
  */
-export async function resolveSavedCharts(config: Config, { isLink = false } = {}): Promise<Config> {
+export async function resolveSavedCharts(config: Config): Promise<Config> {
   await loadChartList()
   const { cluster } = config
   const { previous } = cluster
   const runningChart =
     previous && resolveChartId(previous.chart, previous.version ?? getVersionOfChart(previous.chart))
   const staysOnRunningChart = runningChart && previous.chart === config.chart && !previous.isPatched
-  // Every link has a header that the page wrote, so it does not show that anyone chose that patch release.
-  const pinnedVersion = isLink ? undefined : findVersionInHeader(config)
-  const chart = staysOnRunningChart ? runningChart : resolveChartId(config.chart, pinnedVersion)
+  const chart = staysOnRunningChart ? runningChart : resolveChartId(config.chart, config.version ?? undefined)
   if (runningChart && runningChart !== previous.chart)
     return { ...config, chart, cluster: { ...cluster, previous: { ...previous, chart: runningChart } } }
-  return chart === config.chart ? config : { ...config, chart }
+  return chart === config.chart ? config : { ...config, chart, version: null }
 }
 
 function resolveChartId(chartId: string, version = chartId): string {
   if (isChartPackageId(chartId)) return chartId
   return resolveVersion(version).id ?? chartId
-}
-
-/** The stored text keeps its old header when the user selects another version. */
-function findVersionInHeader({ text, chart }: Config): string | undefined {
-  const version = readFileHeader(text)?.version
-  return version === getVersionOfChart(chart) ? version : undefined
 }

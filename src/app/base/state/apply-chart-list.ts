@@ -43,7 +43,7 @@ async function updateStartingChart(): Promise<void> {
   } else if (engine && isNewConfig && isSameConfig(config, oldConfig)) {
     activateEngine(engine)
     replaceStartingConfig(initialConfig, catalog)
-  } else if (isNewConfig && config.chart === oldConfig.chart && !config.cluster.previous) {
+  } else if (isNewConfig && config.chart === oldConfig.chart && !config.version && !config.cluster.previous) {
     dispatchAnswer('chart', chart)
   }
 }

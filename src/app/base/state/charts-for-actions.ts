@@ -1,4 +1,4 @@
-import { type Catalog, type LoadedChart, type Config } from '../../../core/index.ts'
+import { type Catalog, getLatestPatchCatalog, type LoadedChart, type Config } from '../../../core/index.ts'
 import type { ActionEnvironment } from '../../../wizard/actions/question-input.ts'
 import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 import { getWizardState, renderConfigManifests } from './store.ts'
@@ -27,7 +27,7 @@ async function loadOtherChart(chartId: string): Promise<void> {
  * Returns the catalog of a chart. If that chart is not loaded, it returns the catalog of the current chart.
  */
 export function getChartCatalog(chartId: string): Catalog {
-  const { catalog: currentCatalog } = getWizardState()
+  const currentCatalog = getLatestPatchCatalog(getWizardState().catalog)
   // The field `minor` of a catalog holds the ID of its chart, even for a chart package of the user.
   const currentChartId = currentCatalog.minor
   if (chartId === currentChartId) return currentCatalog

@@ -1,4 +1,5 @@
-import { isObject, type Json, isSameJson, type Config, formatChartVersion } from '../../../core/index.ts'
+import { isObject, type Json, isSameJson, type Config } from '../../../core/index.ts'
+import { formatChartChoice } from '../../../core/chart/releases/resolve-version.ts'
 import { pluralSuffix, t } from '../../../i18n/index.ts'
 import { getWizardState } from '../state/store.ts'
 
@@ -16,8 +17,8 @@ export function formatSettingCount(values: Json): string {
 }
 
 /** Describes a configuration in one line: `my-vcluster in team-a, chart 0.36, 12 settings`. */
-export const describeConfig = ({ release, chart, overrides }: Config): string =>
-  t`${release.name} in ${release.namespace}, chart ${formatChartVersion(chart)}, ${formatSettingCount(overrides)}`
+export const describeConfig = (config: Config): string =>
+  t`${config.release.name} in ${config.release.namespace}, chart ${formatChartChoice(config)}, ${formatSettingCount(config.overrides)}`
 
 /** Matches a run of characters that are unsafe in a file name, such as `: ` in `a: b`. */
 const unsafeCharactersPattern = /[^\w.-]+/g

@@ -4,6 +4,7 @@ import { isObject, type Json, type JsonObject, type Path, type PathValue } from 
 import { isSameJson, getAtPath, isPathPrefix, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
 import { findChartSetting, supportsSetting } from './fields.ts'
+import { findLaterPatchWithSetting } from './later-patch.ts'
 import type { MovedSettingPart } from './moved-setting-parts.ts'
 import { type MovedSetting, movedSettings } from './moved-settings.ts'
 import { getBuiltInChartMinor } from './other-versions.ts'
@@ -40,8 +41,7 @@ export interface Migration {
  * Migrates the user's settings from any older chart to this one. A value that is already at the new path
  * wins. Typos and settings of later charts stay, so that the chart rejects them.
  *
- * Migrating in several steps gives the same result as migrating at once. The exceptions are settings that one
- * version rejects and the next accepts again (volume snapshots in 0.36).
+ * Migrating in several steps gives the same result as migrating at once.
  */
 export function migrateValues(originalOverrides: JsonObject, catalog: Catalog): Migration {
   let migration: Migration = { values: originalOverrides, moves: [], droppedPaths: [] }
@@ -49,7 +49,9 @@ export function migrateValues(originalOverrides: JsonObject, catalog: Catalog): 
     const oldValue = getAtPath(migration.values, entry.oldPath)
     if (oldValue === undefined || !shouldApplyEntry(entry, oldValue, catalog)) continue
     const partInstructions = listPartInstructions(entry, oldValue, originalOverrides)
-    migration = migrateSetting({ entry, oldValue, partInstructions }, migration, catalog)
+    const migrated = migrateSetting({ entry, oldValue, partInstructions }, migration, catalog)
+    const isDropped = migrated.droppedPaths.length > migration.droppedPaths.length
+    if (!isDropped || !findLaterPatchWithSetting(catalog, entry.oldPath)) migration = migrated
   }
   return migration
 }

@@ -121,7 +121,7 @@ export function listClusterStoreParts(): readonly MovedSettingPart[] {
 }
 
 /**
- * In 0.36, `rbac.enableVolumeSnapshotRules` was removed. Only `enabled: auto` can be discarded without loss.
+ * 0.36.0 and 0.36.1 reject `rbac.enableVolumeSnapshotRules`. Only `enabled: auto` can go without loss.
  */
 export function listSnapshotRulesParts(snapshotRules: Json): readonly MovedSettingPart[] {
   return getAtPath(snapshotRules, ['enabled']) === 'auto' ? [discardKey('enabled')] : cannotBeMigrated

@@ -102,8 +102,8 @@ export const movedSettings: readonly MovedSetting[] = [
   defineRemoval(36, 'snapshots.auto.volumes'),
   defineRemoval(36, 'deploy.volumeSnapshotController'),
 
-  // Only 0.36 lacks the four settings of this group. Later charts have them again, so a migration to those
-  // charts skips these entries.
+  // Only 0.36.0 and 0.36.1 reject the four settings of this group, so a migration removes only those that
+  // have no effect, and only for these charts.
   defineRemoval(36, 'sync.toHost.volumeSnapshots'),
   defineRemoval(36, 'sync.toHost.volumeSnapshotContents'),
   defineRemoval(36, 'sync.fromHost.volumeSnapshotClasses'),

@@ -1,5 +1,7 @@
+import type { Config, RunningReleaseState } from '../../config.ts'
 import {
   compareMinors,
+  exactVersionPattern,
   isChartPackageId,
   parsePatchNumber,
   toMinor,
@@ -49,6 +51,31 @@ function needsPackageId({ version, replacesBuiltIn }: ListedChart, listed: reado
 
 /** Returns the ID of the newest patch release of a minor version. A package ID stays as it is. */
 export const chooseChartId = (minor: string): string => resolveVersion(minor).id ?? minor
+
+export type ChartFields = Pick<Config, 'chart' | 'version'>
+
+/** Splits a built-in patch release, such as `0.36.1`, into the fields of a config. A chart ID stays whole. */
+export const toChartFields = (versionOrId: string): ChartFields =>
+  exactVersionPattern.test(versionOrId)
+    ? { chart: toMinor(versionOrId), version: versionOrId }
+    : { chart: versionOrId, version: null }
+
+/** Like `resolveVersion`, but a patch release without a package stays too. Null if there is no such chart. */
+export function resolveChartFields(version: string): ChartFields | null {
+  const { kind, id } = resolveVersion(version)
+  if (id === null) return null
+  return { chart: id, version: kind === 'built-in' ? toChartFields(version).version : null }
+}
+
+/** Returns the stated patch release, or the chart ID if that stands for the same. */
+export const getChartChoice = ({ chart, version }: ChartFields): string =>
+  version === null || version === findBuiltInVersion(chart) ? chart : version
+
+export const formatChartChoice = (fields: ChartFields): string => formatChartVersion(getChartChoice(fields))
+
+/** For a minor version alone, we assume its newest patch release. The user's own package is exact. */
+export const isPatchGuessed = ({ chart, version }: RunningReleaseState): boolean =>
+  version === undefined && resolveVersion(chart).kind !== 'unknown'
 
 /** Returns the exact version of a built-in chart or package. */
 export const getVersionOfChart = (chartId: string): string =>

@@ -34,6 +34,7 @@ export function buildExampleConfig(rule: Pick<Rule, 'versions'>, example: RuleEx
   return {
     ...defaultConfig,
     chart: example.chart ?? rule.versions?.to ?? newestStableMinor,
+    version: example.version ?? null,
     release: { ...defaultConfig.release, ...example.release },
     cluster: factsStatedByUser,
     host: factsFromKubectl,

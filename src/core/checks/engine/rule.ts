@@ -146,6 +146,8 @@ export interface RuleExample {
   readonly text?: string
   /** A chart version such as `0.24`. Without it, the example applies to every version in the rule's range. */
   readonly chart?: string
+  /** A patch release of `chart`, where that matters. */
+  readonly version?: string
   readonly release?: Partial<Release>
   readonly cluster?: Partial<StatedClusterFacts>
   readonly host?: Partial<HostFacts>

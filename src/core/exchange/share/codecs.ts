@@ -18,6 +18,8 @@ import { type KnownTextShortener, createKnownTextShortener } from './passages.ts
 export interface LinkContent {
   /** The chart version. */
   readonly c: string
+  /** The exact patch release, if one was stated. */
+  readonly e?: string
   /** The release. */
   readonly r?: JsonObject
   /** The host cluster. */
@@ -74,7 +76,7 @@ export const linkLimits = { fragment: 65_536, inflated: 1_048_576 } as const
 const maxChatLinkLength = 600
 
 /** Since codec 2, a link stores a list: the values, the chart, and then these fields in this order. */
-const optionalKeys = ['r', 'k', 'm', 'p', 'n', 'x', 's', 'h'] as const
+const optionalKeys = ['r', 'k', 'm', 'p', 'n', 'x', 's', 'h', 'e'] as const
 type OptionalKey = (typeof optionalKeys)[number]
 /** Stands in the list for a field that is not set. */
 const unsetField = 0
@@ -120,15 +122,23 @@ const codec6 = createListCodec({
   lastKey: 's',
   getTextShortener: shortenLazily([...knownTextLines, ...hostTagLines]),
 })
+const getShortenerOfCodec7 = shortenLazily([...knownTextLines, ...hostTagLines, ...highlyAvailableLines])
 /** Adds what is held back, and knows Highly available with its sysctls and its selectors for any release. */
-const codec7 = createListCodec({
-  version: '7',
-  lastKey: 'h',
-  getTextShortener: shortenLazily([...knownTextLines, ...hostTagLines, ...highlyAvailableLines]),
-})
+const codec7 = createListCodec({ version: '7', lastKey: 'h', getTextShortener: getShortenerOfCodec7 })
+/** Adds the stated patch release. */
+const codec8 = createListCodec({ version: '8', lastKey: 'e', getTextShortener: getShortenerOfCodec7 })
 
 /** All codecs ever used for links. Never remove one. */
-export const linkCodecs: readonly LinkCodec[] = [codec7, codec6, codec5, codec4, codec3, codec2, codec1]
+export const linkCodecs: readonly LinkCodec[] = [
+  codec8,
+  codec7,
+  codec6,
+  codec5,
+  codec4,
+  codec3,
+  codec2,
+  codec1,
+]
 
 /**
  * Returns the fragment of a new link. It uses the oldest suitable codec, so that an older wizard can open the
@@ -138,7 +148,8 @@ export function writeFragment(content: LinkContent): string {
   const encode = (codec: LinkCodec): string => `${codec.version}.${codec.write(content)}`
   const oldestCodec = chooseOldestCodec(content)
   const compatibleFragment = encode(oldestCodec)
-  if (oldestCodec === codec7 || compatibleFragment.length <= maxChatLinkLength) return compatibleFragment
+  const knowsAllTexts = oldestCodec === codec7 || oldestCodec === codec8
+  if (knowsAllTexts || compatibleFragment.length <= maxChatLinkLength) return compatibleFragment
   const [fragment5, fragment7] = [encode(codec5), encode(codec7)]
   const shortFragment = fragment7.length < fragment5.length ? fragment7 : fragment5
   if (oldestCodec === codec5) return shortFragment
@@ -147,7 +158,8 @@ export function writeFragment(content: LinkContent): string {
 }
 
 function chooseOldestCodec(content: LinkContent): LinkCodec {
-  const { n: senderTexts, x: omittedContent, s: notSecretPaths, h: heldBackParts } = content
+  const { n: senderTexts, x: omittedContent, s: notSecretPaths, h: heldBackParts, e: version } = content
+  if (version) return codec8
   if (heldBackParts) return codec7
   // A whole values file always gets the codec that can shorten the known texts in the file.
   const hasValuesFile = Boolean(senderTexts?.['file'])

@@ -11,6 +11,9 @@ export function parseMinorNumber(version: string | null | undefined): number | n
   return minorText === undefined ? null : Number(minorText)
 }
 
+/** Matches `0.35.3` or `0.36.0-rc.1`. */
+export const exactVersionPattern = /^\d{1,3}\.\d{1,4}\.\d{1,4}[\w.+-]{0,64}$/
+
 /** Returns `0.39` for `v0.39.1` and for `0.39.1@<hash>`; empty if the text starts with no version. */
 export const toMinor = (version: string): string => /^v?(\d+\.\d+)/.exec(version)?.[1] ?? ''
 

@@ -204,7 +204,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
     id: 'volume-snapshot-settings-removed',
     rankedAs: 'rejected-input',
     patterns: [/was removed in 0\.36\.0 and is no longer supported/],
-    meaning: 'Chart 0.36 has no settings for volume snapshots and rejects values that contain them.',
+    meaning: 'This chart rejects a setting for volume snapshots.',
     causes: [
       {
         title: 'The values still configure volume snapshots',
@@ -220,7 +220,12 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'The output contains the setting in the message.',
         warningText:
           'Check your backups before you upgrade: from 0.36 on, snapshots of the cluster do not include volumes.',
-        steps: [{ text: 'Remove the named setting, even if it is false.', editsValuesFile: true }],
+        steps: [
+          {
+            text: 'To keep a setting below sync or rbac, use chart 0.36.2 or later. Otherwise, remove the named setting, even if it is false.',
+            editsValuesFile: true,
+          },
+        ],
       },
     ],
   },

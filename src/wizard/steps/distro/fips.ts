@@ -144,6 +144,7 @@ function applyImageEdits(
 function updateKubernetesImages(before: FormState, after: FormState): JsonObject {
   const areImagesOutdated =
     before.config.chart !== after.config.chart ||
+    before.config.version !== after.config.version ||
     doValuesSelectKubernetesImages(before.config) !== doValuesSelectKubernetesImages(after.config)
   if (!areImagesOutdated) return after.config.overrides
   const overridesWithUsualImages = withUsualKubernetesImages(after.config.overrides, before)

@@ -4,6 +4,7 @@ import {
   applyEditToValues,
   type Catalog,
   findChartSetting,
+  getCatalogToInstall,
   diffValues,
   isMinorAtLeast,
   type JsonObject,
@@ -21,12 +22,13 @@ import type { ActionEnvironment, Question } from '../../actions/question-input.t
 import { listSavedAnswers, rewriteSavedValues } from '../../actions/saved-answers.ts'
 import { internalOnlyAccessAnswer, buildAccessMethodEdits } from '../access/access-question.ts'
 import type { FormState } from '../../form/step.ts'
-import { chooseChartId } from '../../../core/chart/releases/resolve-version.ts'
+import { findBuiltInVersion } from '../../../core/chart/releases/newest-patch.ts'
+import { chooseChartId, toChartFields } from '../../../core/chart/releases/resolve-version.ts'
 import { relabelDnsRules } from '../high-availability/zone-rules.ts'
 
 // The question that changes the chart version or the distribution, and converts the values accordingly. The
 // two are one question, because k3s and k0s need an older chart. An answer looks like `k3s@0.32`. In this
-// file, a `chart` is always a version, such as `0.32`.
+// file, a `chart` is a chart ID such as `0.32`, or a stated patch release such as `0.32.1`.
 //
 // When the user changes the answer to a question, the wizard saves the old answer with its values. These
 // "saved answers" let the user switch back.
@@ -48,7 +50,8 @@ const questionId = 'version'
 
 export const chartAndDistroQuestion: Question = {
   id: questionId,
-  read: ({ config }) => formatAnswer({ distro: readDistroId(config.overrides), chart: config.chart }),
+  read: ({ config }) =>
+    formatAnswer({ distro: readDistroId(config.overrides), chart: readChartAnswer(config) }),
   listRequiredCharts,
   applyAnswer,
 }
@@ -56,16 +59,27 @@ export const chartAndDistroQuestion: Question = {
 /** Changes the distribution and the chart, and generates the starting point again for them. */
 function applyAnswer(state: FormState, answer: string, environment: ActionEnvironment): Config {
   const target = parseAnswer(answer)
+  const chartFields = toChartFields(target.chart)
   const edits = [
     ...buildDistroEdits(state, target.distro),
-    ...buildRemoveUnsupportedAccessEdits(state, target.chart, environment),
+    ...buildRemoveUnsupportedAccessEdits(state, chartFields.chart, environment),
   ]
-  const newConfig = patchAndRegeneratePreset(applyPatch(state.config, { edits }), { chart: target.chart })
-  if (target.chart === state.config.chart) return newConfig
+  const newConfig = patchAndRegeneratePreset(applyPatch(state.config, { edits }), chartFields)
+  if (newConfig.chart === state.config.chart) return newConfig
 
-  const catalogs = { sourceCatalog: state.catalog, targetCatalog: environment.getCatalog(target.chart) }
-  const overrides = convertToTargetChart(newConfig.overrides, state.config, target.chart, catalogs)
+  const targetCatalog = getCatalogToInstall(newConfig, environment.getCatalog(newConfig.chart))
+  const catalogs = { sourceCatalog: state.catalog, targetCatalog }
+  const overrides = convertToTargetChart(newConfig.overrides, state.config, newConfig.chart, catalogs)
   return convertSavedAnswers(applyPatch(newConfig, { overrides }), catalogs)
+}
+
+const readChartAnswer = ({ chart, version }: Config): string => version ?? chart
+
+/** Lists the stated patch release, and those that the user has left and may return to. */
+export function listStatedVersions(config: Config): readonly string[] {
+  if (!isNewCluster(config)) return []
+  const savedVersions = parseSavedAnswers(config).map(({ chart }) => toChartFields(chart).version)
+  return [config.version, ...savedVersions].filter((version) => version !== null)
 }
 
 /** Converts overrides from the chart of `oldConfig` to `targetChart`. */
@@ -89,8 +103,11 @@ function convertToTargetChart(
 }
 
 /** Returns the answer for another chart with the same distribution. */
-export const toChartVersionAnswer = ({ overrides }: Config, chart: string): string =>
-  formatAnswer({ distro: readDistroId(overrides), chart })
+export function toChartVersionAnswer(config: Config, chart: string): string {
+  // A minor version and its newest patch release are one option, but only one of them has saved values.
+  const sameVersion = listStatedVersions(config).find((version) => version === findBuiltInVersion(chart))
+  return formatAnswer({ distro: readDistroId(config.overrides), chart: sameVersion ?? chart })
+}
 
 /**
  * Returns the answer for another distribution. The chart stays, with two exceptions:
@@ -100,7 +117,7 @@ export const toChartVersionAnswer = ({ overrides }: Config, chart: string): stri
  */
 export function toDistroVersionAnswer(config: Config, distro: string): string {
   const chartToRestore = wasChartForcedByDistro(config) ? findEarlierChart(config, distro) : undefined
-  const wantedChart = chartToRestore ?? config.chart
+  const wantedChart = chartToRestore ?? readChartAnswer(config)
   return formatAnswer({ distro, chart: limitToSupportingChart(wantedChart, distro) })
 }
 
@@ -159,7 +176,8 @@ function parseSavedAnswers(config: Config): readonly DistroAndChart[] {
  */
 function listRequiredCharts(config: Config, answer: string): readonly string[] {
   const savedCharts = parseSavedAnswers(config).map(({ chart }) => chart)
-  return [...new Set([config.chart, parseAnswer(answer).chart, ...savedCharts])]
+  const charts = [config.chart, parseAnswer(answer).chart, ...savedCharts]
+  return [...new Set(charts.map((chart) => toChartFields(chart).chart))]
 }
 
 /** Checks that the config describes no change to a release that is already running. */
