@@ -2,7 +2,8 @@ import * as fc from 'fast-check'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
-import { chartMinorsNewestFirst } from '../core/chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst, getCatalogOfExactVersion } from '../core/chart/catalog/catalog.ts'
+import { toMinor } from '../core/text/formats/minor.ts'
 import { loadCatalog } from '../core/chart/catalog/load-catalog.ts'
 import { encodeBase64 } from '../core/text/go/encodings.ts'
 import type { JsonObject } from '../core/text/json.ts'
@@ -110,6 +111,26 @@ sync: {toHost: {ingresses: {enabled: true}}}
     }
     expect(results[0]).toMatchObject({ declaredChart: { minor }, release: { name: 'a', namespace: 'b' } })
   })
+
+  test.each(['0.26.0', '0.34.7', '0.36.1', '0.37.3', '0.37.7', '0.38.0'])(
+    'of the earlier patch release %s pin none of its defaults, with or without a version or an end',
+    async (version) => {
+      const own = { controlPlane: { statefulSet: { highAvailability: { replicas: 2 } } } }
+      const loaded = await loadChartOfMinor(toMinor(version))
+      if (!loaded) throw new Error(`no chart ${version}`)
+      const chart = { ...loaded, catalog: getCatalogOfExactVersion(loaded.catalog, version) }
+      const release = { name: 'a', namespace: 'b', isUpgrade: false }
+      const rendered = renderValues(chart, { textOrValues: own, release, kubeVersion: '1.35' })
+      if (!rendered.ok) throw new Error(rendered.message)
+      const computed = `COMPUTED VALUES:\n${rendered.config}`
+      // Values that are cut off are taken for the newest minor version that has their keys.
+      const cutOff = version.startsWith('0.38') ? computed.split(/^sync:/m, 1) : []
+      for (const input of [dumpManifests(rendered.manifests), computed, ...cutOff]) {
+        const result = await importText(input)
+        expect(result.ok && result.values).toEqual(own)
+      }
+    },
+  )
 
   it('keep defaults that were removed', async () => {
     const catalog = await loadCatalog('0.36')

@@ -3,7 +3,7 @@ import { limitMessages, inputLimits } from '../core/text/values/limits.ts'
 import { describeExceededValueLimit } from '../core/text/values/yaml.ts'
 import { type CleanedPaste, cleanPaste } from '../core/text/paste/clean-paste.ts'
 import { memoizeRecent } from '../core/text/memoize-recent.ts'
-import { findChartVersionInText } from './versions/chart-version-in-text.ts'
+import { findChartVersionInText, parseExactChartVersion } from './versions/chart-version-in-text.ts'
 import {
   type ImportedOverrides,
   reduceReleaseToOverrides,
@@ -240,6 +240,7 @@ async function convertToOverrides(
   const chartHints: ImportChartHints = {
     requestedMinor: resolveVersion(options.chart ?? '').id,
     minorInText: vcluster.chartVersion.supportedMinor ?? options.fallbackChart ?? null,
+    versionInText: parseExactChartVersion(vcluster.chartVersion.versionText),
     requestedLegacyDistro: options.distro,
     knownSettings,
   }

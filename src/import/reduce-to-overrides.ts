@@ -1,6 +1,10 @@
 import { t } from '../i18n/index.ts'
-import { type Catalog, chartMinorsNewestStableFirst } from '../core/chart/catalog/catalog.ts'
-import { loadCatalog } from '../core/chart/catalog/load-catalog.ts'
+import {
+  type Catalog,
+  chartMinorsNewestStableFirst,
+  listPatchCatalogs,
+} from '../core/chart/catalog/catalog.ts'
+import { loadExactCatalog } from '../core/chart/catalog/load-catalog.ts'
 import type { KnownSettingsTree } from '../core/chart/catalog/lifetimes.ts'
 import { setOwnProperty, isObject, type Json, type JsonObject } from '../core/text/json.ts'
 import { minimiseOverrides } from '../core/text/values/coalesce.ts'
@@ -13,6 +17,7 @@ import {
   createCautionNote,
   createMissingValuesNote,
 } from './result.ts'
+import { formatChartChoice } from '../core/chart/releases/resolve-version.ts'
 import { formatChartVersion } from '../core/text/formats/minor.ts'
 import type { LegacyDistro } from '../core/chart/legacy/row.ts'
 
@@ -26,6 +31,8 @@ export interface ImportChartHints {
   readonly requestedMinor: string | null
   /** The minor version that the imported text names, if we support it. */
   readonly minorInText: string | null
+  /** The exact version that the imported text names. */
+  readonly versionInText: string | null
   /** The distribution that the caller names. Only the conversion of values before 0.20 uses it. */
   readonly requestedLegacyDistro: LegacyDistro | undefined
   /** All settings, each with the chart versions that have it. */
@@ -76,7 +83,9 @@ export async function reduceReleaseToOverrides(
  */
 async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): Promise<Reduction> {
   const minor = hints.minorInText ?? (await findBestMatchingChart(values, hints.knownSettings))
-  const catalog = await loadCatalog(minor)
+  const catalog = await findClosestCatalog([minor], hints, (defaults) =>
+    diffValues({}, minimiseOverrides(defaults, values)),
+  )
   const overrides = minimiseOverrides(catalog?.defaults ?? {}, values)
   const message = t`These values are incomplete: a part was cut off. The defaults of chart ${formatChartVersion(minor)} are used for it.`
   return { overrides, minor, notes: [createMissingValuesNote(message)] }
@@ -87,15 +96,18 @@ async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): 
  * similar defaults is assumed.
  */
 async function reduceCompleteValues(allValues: JsonObject, hints: ImportChartHints): Promise<Reduction> {
-  const catalog = await findClosestCatalog(allValues, await listPossibleMinors(allValues, hints))
+  const catalog = await findClosestCatalog(await listPossibleMinors(allValues, hints), hints, (defaults) =>
+    diffValues(defaults, allValues),
+  )
   const minor = catalog?.minor ?? chartMinorsNewestStableFirst[0] ?? ''
   const overrides = catalog
     ? minimiseOverrides(catalog.defaults, addNullsForMissingDefaults(catalog.defaults, allValues))
     : allValues
+  const version = catalog ? formatChartChoice({ chart: minor, version: catalog.chartVersion }) : minor
   const message =
     hints.minorInText === null
-      ? t`These values include the defaults. They are closest to the defaults of chart ${formatChartVersion(minor)}, so only the differences from them are kept.`
-      : t`These values include the defaults. Only the differences from the defaults of chart ${formatChartVersion(minor)} are kept.`
+      ? t`These values include the defaults. They are closest to the defaults of chart ${version}, so only the differences from them are kept.`
+      : t`These values include the defaults. Only the differences from the defaults of chart ${version} are kept.`
   return { overrides, minor, notes: [createCautionNote(message)] }
 }
 
@@ -109,14 +121,22 @@ async function listPossibleMinors(values: JsonObject, hints: ImportChartHints): 
   ]
 }
 
-/** Finds the chart whose defaults differ least from the values. In a tie, the first of `minors` wins. */
-async function findClosestCatalog(allValues: JsonObject, minors: readonly string[]): Promise<Catalog | null> {
-  const catalogs = await Promise.all(minors.map(loadCatalog))
+/**
+ * Finds the release whose defaults differ least from the values. In a tie, the first of `minors` wins, and
+ * its newest release. The defaults of another patch release would pin its images, and delete its new keys.
+ */
+async function findClosestCatalog(
+  minors: readonly string[],
+  { versionInText }: ImportChartHints,
+  listDifferences: (defaults: JsonObject) => readonly unknown[],
+): Promise<Catalog | null> {
+  const catalogs = (await Promise.all(minors.map((minor) => loadExactCatalog(minor, versionInText))))
+    .filter((catalog) => catalog !== null)
+    .flatMap((catalog) => (catalog.chartVersion === versionInText ? catalog : listPatchCatalogs(catalog)))
   let closestCatalog: Catalog | null = null
   let fewestDifferences = Infinity
   for (const catalog of catalogs) {
-    if (!catalog) continue
-    const differenceCount = diffValues(catalog.defaults, allValues).length
+    const differenceCount = listDifferences(catalog.defaults).length
     if (differenceCount < fewestDifferences) {
       closestCatalog = catalog
       fewestDifferences = differenceCount
