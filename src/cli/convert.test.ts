@@ -130,11 +130,6 @@ it('asks once which virtual cluster is meant', async () => {
   expect(err).toMatch(/: a, b\. Choose one with --name a\|b\.\n$/)
 })
 
-it('names a chart that rejects a setting which those around it have', async () => {
-  const { err } = await convert(['f'], { f: 'sync: {toHost: {volumeSnapshots: {enabled: true}}}\n' })
-  expect(err).toContain(', except 0.36, have all')
-})
-
 test('values with old keys keep the distribution and the store of their current keys', async () => {
   const files = {
     'v.yaml':

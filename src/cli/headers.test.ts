@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { lint, render, whatif } from './library.ts'
 import { tryRun } from './try-run.fixture.ts'
+import { newestOf } from '../testing/versions.fixture.ts'
 
 const coreDns = 'controlPlane: {coredns: {deployment: {replicas: 2}}}\n'
 const ingresses = `${coreDns}sync: {toHost: {ingresses: {enabled: true}}}\n`
@@ -18,7 +19,7 @@ describe('a plan for one virtual cluster', () => {
     ['0.36.1', '0.36.1', ' --from-chart 0.37.7', '0.37.7', '0.37.7', undefined],
     ['0.37.7', '0.37.7', ' --from-chart 0.36.1', '0.36.1', '0.36.1', undefined],
     ['0.37.7', '0.37.2', '', '0.37.7', '0.37.7', { from: '0.37.7' }],
-    [null, '0.36.1', ' --from-chart 0.37', '0.37.7', '0.37.7', undefined],
+    [null, '0.36.1', ' --from-chart 0.37', newestOf('0.37'), newestOf('0.37'), undefined],
     ['0.36.1', '0.37.7', '', '0.36.1', '0.37.7', { from: '0.36.1', to: '0.37.7' }],
     ['0.36.1', '0.37.7', ' --chart 0.36.1', '0.36.1', '0.36.1', { from: '0.36.1' }],
   ])('with the headers %s and %s%s', async (before, after, flags, from, to, headerVersions) => {

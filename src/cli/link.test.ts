@@ -21,9 +21,10 @@ const link = (args: readonly string[], input = '') => tryRun(['link', ...args], 
 const answer = z.union([
   z.strictObject({
     id: z.json(),
-    fragment: z.string().regex(/^2\.[\w-]+$/),
+    fragment: z.string().regex(/^[28]\.[\w-]+$/),
     decoded: z.strictObject({
       chart: z.string(),
+      version: z.optional(z.string()),
       release: z.strictObject({ name: z.string(), namespace: z.string(), isUpgrade: z.boolean() }),
       values: z.record(z.string(), z.json()),
     }),
@@ -71,11 +72,12 @@ describe('link', () => {
       code: 0,
       err: 'left out: experimental.deploy.vcluster.manifests (name says secret)\n',
     })
-    expect(made.out).toMatch(/^2\.[\w-]+\n$/)
+    expect(made.out).toMatch(/^8\.[\w-]+\n$/)
     const opened = await link(['--decode', made.out.trim()])
     expect(opened).toMatchObject({ code: 0, err: expect.stringContaining('vcluster.manifests') as unknown })
     expect(JSON.parse(opened.out)).toEqual({
       chart: '0.30',
+      version: '0.30.5',
       release: { name: 'a', namespace: 'b', isUpgrade: true },
       cluster: expect.objectContaining({ platform: 'eks', nodes: 3, zones: null }) as unknown,
       values: {
@@ -198,11 +200,12 @@ describe('link --batch', () => {
         values,
       })),
     )
-    const wrong = records.filter(({ values, release, expect: { errorKind } }, index) => {
+    const wrong = records.filter(({ values, release, chartVersion, expect: { errorKind } }, index) => {
       const read = readValues(values)
       const result = answers[index]
       if (!result || 'error' in result) return read.ok || errorKind !== 'values'
       const isSame = read.ok && isSameJson(result.decoded.values, read.values)
+      if (result.decoded.version !== chartVersion) return true
       return !(isSame || result.omitted.length > 0) || !isSameJson(result.decoded.release, { ...release })
     })
     expect(wrong.map(({ chartVersion, id }) => `${chartVersion} ${id}`)).toEqual([])

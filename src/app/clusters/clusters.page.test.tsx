@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { recordedOutput } from '../recorded-outputs.fixture.tsx'
 import { useClusters } from '../base/state/clusters.ts'
 import { openPage, type TestPage, savedBy } from '../page.fixture.tsx'
+import { newestOf } from '../../testing/versions.fixture.ts'
 
 const helmRelease = (name: string, version: string, values = ''): string => `# Owned by ${name}.
 apiVersion: helm.toolkit.fluxcd.io/v2
@@ -56,13 +57,13 @@ test('lists several clusters with their next step, and saves the changes', { tim
   expect(lines.textContent).toContain('-      spec: {chart: vcluster, version: 0.34.1}\n+      spec:')
   await user.click(screen.getByRole('button', { name: 'Copy for the pull request' }))
   await waitFor(async () =>
-    expect(await navigator.clipboard.readText()).toContain('### blue, 0.34.1 to 0.35.3'),
+    expect(await navigator.clipboard.readText()).toContain(`### blue, 0.34.1 to ${newestOf('0.35')}`),
   )
 
   const zip = await savedBy(() => user.click(screen.getByRole('button', { name: 'Download 1 change' })))
   const saved = unzipSync(new Uint8Array(await zip.arrayBuffer()))
   expect(Object.entries(saved).map(([name, data]) => [name, strFromU8(data)])).toEqual([
-    ['blue.yaml', files['blue.yaml'].replace('0.34.1', '0.35.3')],
+    ['blue.yaml', files['blue.yaml'].replace('0.34.1', newestOf('0.35'))],
   ])
   await screen.findByText(/Not in the zip file.*: snapshots$/)
 
@@ -105,7 +106,7 @@ spec: {path: ./west, sourceRef: {kind: GitRepository, name: flux-system}}
   await screen.findByText('We did not find what installs it.')
   await user.click(row('blue'))
   const lines = await screen.findByRole('region', { name: 'Changes in east/blue.yaml' })
-  expect(lines.textContent).toContain('version: 0.35.3')
+  expect(lines.textContent).toContain(`version: ${newestOf('0.35')}`)
   await user.click(screen.getByRole('button', { name: 'Open blue' }))
   await screen.findByRole('heading', { name: 'Changes to "blue"' })
 })
@@ -139,7 +140,9 @@ test('the outputs of the two commands can be pasted one after the other', async 
 })
 
 test('clusters that get only critical fixes are not called up to date', { timeout: 60_000 }, async () => {
-  await choose(['blue', 'green'].map((name) => new File([helmRelease(name, '0.37.7')], `${name}.yaml`)))
+  await choose(
+    ['blue', 'green'].map((name) => new File([helmRelease(name, newestOf('0.37'))], `${name}.yaml`)),
+  )
   await screen.findByRole('heading', { name: 'No upgrade is recommended yet' })
   screen.getByText('0.38 is only for new clusters.')
   expect(screen.queryByText(/vCluster recommends/)).toBeNull()

@@ -4,6 +4,7 @@ import { applyPatch, defaultConfig, encodeLink, type Config } from '../../core/i
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { saveDraft } from '../base/state/drafts.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
+import { newestOf } from '../../testing/versions.fixture.ts'
 
 // A comparison suspends until its charts are loaded, which React's `act` around each event would cut short.
 configure({ eventWrapper: (event) => event() })
@@ -54,14 +55,14 @@ test('compares the same values in another version, in both directions', async ()
   await expectText(/vCluster 0\.24.*vCluster 0\.36/)
   expect(screen.getByText(/^From/).parentElement?.textContent).toBe('From 0.24 (other) to 0.36 (current)')
   await openPart(page, 'Manifests')
-  await expectText('1 object removed, 3 changed. 5 more differ only in the chart label.')
+  await expectText('2 objects added, 1 removed, 3 changed. 5 more differ only in the chart label.')
   const account = screen.getByRole('radio', { name: /ServiceAccount vc-my-vcluster/, hidden: true })
   expect(account.closest('details')?.open).toBe(false)
   await page.user.click(screen.getByText('Only the chart label differs (5)'))
   await page.user.click(account)
-  expect(lines()).toContain('chart: vcluster-0.36.1')
+  expect(lines()).toContain(`chart: vcluster-${newestOf('0.36')}`)
   await page.user.click(screen.getByRole('button', { name: 'Swap' }))
-  await expectText('1 object added')
+  await expectText('1 object added, 2 removed')
   expect(screen.getByText(/^From/).parentElement?.textContent).toBe('From 0.36 (current) to 0.24 (other)')
 })
 

@@ -34,7 +34,7 @@ test('reports a chart that is not supported', async () =>
 
 describe('objects', () => {
   test('separates objects that differ only in labels and keeps the same order on both sides', async () => {
-    const pair = await pairOf({ chart: '0.24' }, {})
+    const pair = await pairOf({ chart: '0.24', version: '0.24.2' }, { version: '0.36.1' })
     const changes = changesOf(pair)
     expect(describeChangedObjects(changes)).toBe(
       '1 object removed, 3 changed. 5 more differ only in the chart label.',

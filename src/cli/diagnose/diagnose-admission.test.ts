@@ -10,7 +10,8 @@ const values = JSON.stringify({
 })
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 
-async function diagnose(text: string, chart = '0.36') {
+/** The trial of 0.36.1 has no ClusterRole. */
+async function diagnose(text: string, chart = '0.36.1') {
   const args = ['diagnose', '-', '-f', 'v.yaml', '--name', 'shop', '--chart', chart, '-o', 'json']
   const { out } = await tryRun(args, { '-': text, 'v.yaml': values })
   const { answers } = JSON.parse(out) as { answers: [{ steps: { text: string }[] }] }

@@ -10,7 +10,8 @@ const roleError =
 {APIGroups:[""], Resources:["pods/status"], Verbs:["patch" "update"]}
 {APIGroups:["policy"], Resources:["poddisruptionbudgets"], Verbs:["create"]}`)
 
-async function diagnose(text: string, values: object = {}, chart = '0.36') {
+/** By default, 0.36.1 needs no ClusterRole. */
+async function diagnose(text: string, values: object = {}, chart = '0.36.1') {
   const args = [
     'diagnose',
     '-',

@@ -119,7 +119,7 @@ test('what is not known about the running release is said, not filled in', async
   expect(out).toContain('Replace NAME and NAMESPACE')
   expect(out.split('\nPlan\n')[1]).not.toContain('my-vcluster')
   expect(code).toBe(0)
-  const stated = await plan(on, off, '--from-chart', '0.36', '--name', 'a', '--namespace', 'team')
+  const stated = await plan(on, off, '--from-chart', '0.36.1', '--name', 'a', '--namespace', 'team')
   expect(stated.out).not.toMatch(/assumes|Replace NAME/)
   expect(JSON.parse((await plan(on, flux(''), '-o', 'json')).out)).toMatchObject({ assumed: ['version'] })
 })

@@ -1,6 +1,7 @@
 import { describe, expect, it, test } from 'vitest'
 import { fluxKustomization } from '../../repositories/trace/find-clusters.fixture.ts'
 import { tryRun } from '../try-run.fixture.ts'
+import { newestOf, withNewest } from '../../testing/versions.fixture.ts'
 
 const claim = (size: string): string =>
   `controlPlane: {statefulSet: {persistence: {volumeClaim: {size: ${size}}}}}`
@@ -106,7 +107,7 @@ describe('plan', () => {
     // Kubernetes follows by one version at a time.
     const after = await tryRun([...args, '--only-values', '0.34'], files)
     expect(after.out).toBe('controlPlane:\n  distro:\n    k8s:\n      image:\n        tag: v1.33.4\n')
-    expect(out).toContain('at most: controlPlane.distro.k8s.image.tag: v1.35.0')
+    expect(out).toContain('at most: controlPlane.distro.k8s.image.tag: v1.35.')
     expect(out).not.toContain('Upgrade Kubernetes to')
   })
 
@@ -120,7 +121,7 @@ describe('plan', () => {
       '1.36',
     ])
     expect(out.split('\n')[0]).toBe(
-      'my-vcluster, 0.34.7 to 0.37.7: 3 upgrades, the API is unavailable during each',
+      withNewest('my-vcluster, 0.34.x to 0.37.x: 3 upgrades, the API is unavailable during each'),
     )
     expect((await tryRun([...args, '0.36'], files)).out).not.toContain('Upgrade Kubernetes to')
   })
@@ -187,7 +188,7 @@ describe('plan', () => {
 
   it('prints the values files for its commands', async () => {
     const files = { a: 'controlPlane: {distro: {k3s: {enabled: true}}}', b: '' }
-    const args = ['plan', '--from', 'a', '--to', 'b', '--from-chart', '0.30', '--chart', '0.34']
+    const args = ['plan', '--from', 'a', '--to', 'b', '--from-chart', '0.30.5', '--chart', '0.34']
     expect((await tryRun(args, files)).out).toMatch(/VERSION=0\.31\.3 FILE=a\n.*VERSION=0\.32\.3 FILE=b\n/)
     expect((await tryRun([...args, '--values', '0.31'], files)).out).toContain('k3s:')
     expect((await tryRun([...args, '--values', '0.33'], files)).out).not.toContain('k3s:')
@@ -197,10 +198,13 @@ describe('plan', () => {
   it('prints the whole file that Flux installs from, or says why not', async () => {
     const [a, b] = [helmRelease('0.34.2', 'telemetry: {enabled: false}'), helmRelease('0.36.1', '')]
     const args = ['plan', '--from', 'a', '--to', 'b', '--values', '0.35']
-    expect(await tryRun(args, { a, b })).toMatchObject({ err: '', out: a.replace('0.34.2', '0.35.3') })
+    expect(await tryRun(args, { a, b })).toMatchObject({
+      err: '',
+      out: a.replace('0.34.2', newestOf('0.35')),
+    })
     const elsewhere = a.replace('version: 0.34.2', 'version: "${version}"')
     const { err, out } = await tryRun([...args, '--from-chart', '0.34'], { a: elsewhere, b })
-    expect([err.includes('Change it to 0.35.3'), out]).toEqual([true, elsewhere])
+    expect([err.includes(`Change it to ${newestOf('0.35')}`), out]).toEqual([true, elsewhere])
   })
 
   it('shows the changed lines of the file in Markdown', async () => {
@@ -292,8 +296,8 @@ describe('plan with files and folders', () => {
   it('lists the next safe upgrade of each virtual cluster', async () => {
     const { code, out, err } = await tryRun(['plan', 'fleet'], files)
     expect([code, err]).toEqual([1, ''])
-    expect(out).toMatch(/^team .* Removed setting .*0\.36\.1 with 1 fix/m)
-    expect(out).toMatch(/^blue\|x .* 0\.35\.3 then/m)
+    expect(out).toMatch(new RegExp(withNewest('^team .* Removed setting .*0.36.x with 1 fix'), 'm'))
+    expect(out).toMatch(new RegExp(withNewest('^blue.x .* 0.35.x then'), 'm'))
     expect(out).toContain('Files without vCluster: 1')
     expect((await tryRun(['plan', 'fleet/b.yaml'], files)).code).toBe(0)
   })
@@ -303,7 +307,12 @@ describe('plan with files and folders', () => {
     const { out } = await tryRun(['plan', 'fleet', '-o', 'json'], files)
     expect(JSON.parse(out)).toMatchObject({
       clusters: [
-        { name: 'team', state: 'blocked', file: 'fleet/a.yaml', next: { version: '0.36.1', fixes: 1 } },
+        {
+          name: 'team',
+          state: 'blocked',
+          file: 'fleet/a.yaml',
+          next: { version: newestOf('0.36'), fixes: 1 },
+        },
         { name: 'blue|x', state: 'ready', blockers: [] },
       ],
       others: 1,
@@ -399,7 +408,7 @@ describe('without a host cluster', () => {
     expect(out).toContain('/etc/vcluster/vcluster.yaml &&\n     systemctl restart vcluster.service')
     expect(out).not.toMatch(/helm|install-standalone/)
     const upgrade = await planned(standalone, standalone, '--from-chart', '0.36')
-    expect(upgrade.out).toMatch(/v0\.37\.\d+\/install-standalone[^]*v0\.38\.0\/install-standalone/)
+    expect(upgrade.out).toMatch(/v0\.37\.\d+\/install-standalone[^]*v0\.38\.\d+\/install-standalone/)
     expect(upgrade.out).toContain('these commands are inferred')
   })
 

@@ -138,7 +138,7 @@ test.each([
   ],
   ['etcd 3.7', ...[4, 3].map((count) => withImage(count, { registry: '10.0.1.5:5000', tag: '3.7' }))],
   ['Set version', helmReleaseResource(4, pinned), helmReleaseResource(3, '')],
-  ['--charts', four, three, '--from-chart=0.37.2'],
+  ['--charts', four, three, '--from-chart=0.37.92'],
   ['etcd 3.7', ...[4, 3].map((count) => etcd({ ...members(count), image: { tag: '3.7.1-0' } }))],
   ['Kubernetes 1.27', four, three, '--kube-version=1.26'],
   ['Take two rebuilds or more, the first to 2', three, etcd(members(1))],

@@ -183,8 +183,8 @@ describe('a Namespace that leaves Git', () => {
 
 test('a patch release that is newer than our templates is kept', async () => {
   const { out } = await tryRun(
-    ['plan', '--from=a', '--to=a', '--from-chart=0.36.4', '--chart=0.36', '-o', 'json'],
+    ['plan', '--from=a', '--to=a', '--from-chart=0.36.94', '--chart=0.36', '-o', 'json'],
     { a: 'sync: {}' },
   )
-  expect(JSON.parse(out).to).toBe('0.36.4')
+  expect(JSON.parse(out).to).toBe('0.36.94')
 })

@@ -135,7 +135,10 @@ describe('does not ask for', () => {
     ['zones of a cloud', spread('topology.kubernetes.io/zone', 'DoNotSchedule')],
     ['preferred topology', spread('rack', 'ScheduleAnyway')],
     ['Linux nodes', pod('scheduling.nodeSelector', { 'kubernetes.io/os': 'linux' })],
-    ['a ClusterRole that no setting needs', at('rbac.clusterRole.enabled', false)],
+    [
+      'a ClusterRole that no setting needs',
+      at('rbac', { clusterRole: { enabled: false }, enableVolumeSnapshotRules: { enabled: false } }),
+    ],
     [
       'optional references',
       pod('env', [{ name: 'A', valueFrom: { secretKeyRef: { name: 'db', key: 'a', optional: true } } }]),

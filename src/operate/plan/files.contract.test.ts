@@ -15,8 +15,8 @@ const textOf = (plan: Plan, step: string): string =>
 
 const usual: End = ['0.36', {}]
 const changed: End = ['0.36', { telemetry: { enabled: false } }]
-/** 0.36 lacks this setting, so it needs a file of its own. */
-const snapshots = nestedValues({ 'sync.toHost.volumeSnapshots.enabled': true })
+/** 0.36 rejects this setting, so it needs a file of its own. */
+const snapshots = nestedValues({ 'deploy.volumeSnapshotController.enabled': true })
 const saveFiles: NonNullable<PlanInput['buildSaveFilesBlocks']> = (files) => [
   runbookBlock.text(files.map(({ name }) => name).join()),
 ]
@@ -46,7 +46,7 @@ test('a plan without added files has nothing to save, and lists migrated values 
 test.each(['helm', 'terraform'] as const)(
   'with %s, added files are saved first, and the last one replaces the file of the user',
   async (tool) => {
-    const plan = await planWith(['0.35', snapshots], ['0.37', snapshots], tool, {
+    const plan = await planWith(['0.35', snapshots], ['0.37', changed[1]], tool, {
       buildSaveFilesBlocks: saveFiles,
       migrationMessages: ['a is now b'],
     })
@@ -89,7 +89,7 @@ test.each([
 
 test('a point of no return is named before its patch is committed, and each upgrade keeps its step', async () => {
   const patches = patchesFor('to-0.35', 'to-0.36', 'upgrade')
-  const plan = await planWith(['0.34', snapshots], ['0.37', snapshots], 'flux', {
+  const plan = await planWith(['0.34', snapshots], ['0.37', changed[1]], 'flux', {
     patchesByUpgradeId: patches,
   })
   expect(ids(plan)).toContain('edit-files-0.35 to-0.35 edit-files-0.36 to-0.36 edit-files upgrade')

@@ -134,7 +134,7 @@ test('a warning of new values alone is reported, but gets no step', async () => 
 
 test('a pinned image of the running version is corrected, with the reason', async () => {
   const pinned = nestedValues({ 'controlPlane.statefulSet.image.tag': '0.35.3' })
-  const plan = await planFinding(['0.35', pinned], ['0.36', pinned], () => [])
+  const plan = await planFinding(['0.35.3', pinned], ['0.36.1', pinned], () => [])
   expect(wordsOf(plan, 'correct-1')).toMatch(/pinned[^]*image.tag: 0.36.1$/)
 })
 

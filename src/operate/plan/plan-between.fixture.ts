@@ -3,12 +3,20 @@ import { defaultConfig, type InstallerDetails, type Release } from '../../core/c
 import { renderReleaseForComparison } from '../../core/derive.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { loadChartOfMinor } from '../../core/chart/load-version.ts'
+import { getVersionOfChart } from '../../core/chart/releases/resolve-version.ts'
+import type { LoadedChart } from '../../core/chart/render-config.ts'
+import { toMinor } from '../../core/text/formats/minor.ts'
 import type { InstallerId } from '../../core/tool-names.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
 import type { PlannedUpgrade } from './input.ts'
 import { type Plan, type PlanInput, buildPlan } from './plan.ts'
 
 export type End = readonly [chart: string, values: JsonObject, created?: string | undefined]
+
+const toRelease = (chart: LoadedChart, version: string): LoadedChart => ({
+  ...chart,
+  catalog: getCatalogOfExactVersion(chart.catalog, getVersionOfChart(version)),
+})
 
 /** The input for a plan from one chart version and its overrides to another. */
 export async function inputBetween(
@@ -19,19 +27,19 @@ export async function inputBetween(
   installer: InstallerDetails = { tool, ...release },
   more: Partial<PlanInput> = {},
 ): Promise<PlanInput> {
-  const minor = chart.split('.').slice(0, 2).join('.')
-  const version = await loadChartOfMinor(next, minor)
-  if (!version) throw new Error(`no chart ${next}`)
-  const running = version.runningChart ?? version
-  const catalog = getCatalogOfExactVersion(running.catalog, minor === chart ? undefined : chart)
+  const [minor, nextMinor] = [toMinor(chart), toMinor(next)]
+  const loaded = await loadChartOfMinor(nextMinor, minor)
+  if (!loaded) throw new Error(`no chart ${next}`)
+  const running = toRelease(loaded.runningChart ?? loaded, chart)
+  const version = toRelease(loaded, next)
   const config = { ...defaultConfig, release }
   return {
     config,
     runningRelease: {
-      ...renderReleaseForComparison({ ...config, chart: minor, overrides: before }, { ...running, catalog }),
+      ...renderReleaseForComparison({ ...config, chart: minor, overrides: before }, running),
       firstInstalledMinor: created ?? null,
     },
-    newRelease: renderReleaseForComparison({ ...config, chart: next, overrides: after }, version),
+    newRelease: renderReleaseForComparison({ ...config, chart: nextMinor, overrides: after }, version),
     chart: version,
     installer,
     ...more,

@@ -13,6 +13,7 @@ import { collectAddedFindings } from './findings.ts'
 import { blocksOfStep, planBetween } from './plan-between.fixture.ts'
 import type { Plan, PlanStep } from './plan.ts'
 import { endsOf, sampleOf } from '../../testing/test-depth.setup.ts'
+import { newestOf } from '../../testing/versions.fixture.ts'
 
 const ids = ({ steps }: Plan): readonly string[] => steps.map(({ id }) => id)
 const upgrades = (first: number, last: number): readonly string[] =>
@@ -291,12 +292,12 @@ test.each(['0.33.4', '0.36.1'])(
   async (last) => {
     const path = 'controlPlane.statefulSet.image.tag'
     const plan = await planBetween(
-      ['0.33', nestedValues({ [path]: '0.33.4' })],
-      ['0.36', nestedValues({ [path]: last })],
+      ['0.33.4', nestedValues({ [path]: '0.33.4' })],
+      ['0.36.1', nestedValues({ [path]: last })],
     )
     expect(plan.upgrades.map(({ to }) => getAtPath(to.overrides, splitDottedPath(path)))).toEqual([
-      '0.34.7',
-      '0.35.3',
+      newestOf('0.34'),
+      newestOf('0.35'),
       '0.36.1',
     ])
   },

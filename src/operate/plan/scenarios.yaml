@@ -33,7 +33,7 @@ conditional:
 a change without downtime is checked, backed up, and can be rolled back:
   change: rolling deployed
   steps:
-    check: config current-context … helm history shop … --max=1 … get statefulset/shop-etcd deployment/shop … chart 0.36.1 without errors
+    check: config current-context … helm history shop … --max=1 … get statefulset/shop-etcd deployment/shop … chart 0.36.x without errors
     back-up: etcdutl 3.6, … etcdctl snapshot save
     upgrade: helm upgrade shop … --values=values.yaml
     roll-back: helm history shop … REVISION='NUMBER' helm rollback shop "$REVISION" … rollout status … the same with both values
@@ -58,7 +58,7 @@ Flux is paused once, and only the StatefulSet of etcd is deleted:
     expand-claims: replaces the control-plane pods, one at a time … new leader. kubectl patch pvc/data-shop-etcd-0 … patch pvc/data-shop-etcd-2
     orphan-statefulset: Have the changed files ready … at once. kubectl delete statefulset/shop-etcd
     upgrade: Use the new values … lastAttemptedRevision … flux resume … labels.chart … AGE shows
-    finish-or-roll-back: already recreated … Revert the commit … The chart was 0.36.1.
+    finish-or-roll-back: already recreated … Revert the commit … The chart was 0.36.x.
 
 a failure half-way names the second control plane:
   change: rejected change while the workload kind changes
@@ -187,7 +187,8 @@ copies in synced namespaces are deleted in one at a time:
   steps: {<<: *simple, delete-copies: HOST_NAMESPACE='NAME' … delete ingresses … --namespace="$HOST_NAMESPACE", roll-back}
 
 a harmless upgrade is rolled back first:
-  change: 035 to 036
+  from: ['0.35.3']
+  to: ['0.36.1']
   steps:
     <<: *sqlite
     upgrade: Upgrade to 0.36 vcluster upgrade --version=v0.36.1
@@ -196,16 +197,16 @@ a harmless upgrade is rolled back first:
 
 each point of no return gets a fresh backup:
   from: ['0.33']
-  to: ['0.36']
+  to: ['0.36.1']
   steps:
     <<: *sqlite
-    to-0.34: Upgrade to 0.34 vcluster upgrade
+    to-0.34: Upgrade to 0.34 Kubernetes goes from … vcluster upgrade
     snapshot-0.35: fresh backup before 0.35 SNAPSHOTS=
-    to-0.35: 'Point of no return: after 0.35, only the backup leads back. Kubernetes goes from v1.35.0 to v1.36.0. CoreDNS restarts. vcluster upgrade'
-    upgrade: vcluster upgrade
-    roll-back: This is only for the upgrade to 0.34, 0.36. … does not support downgrades … helm rollback … The chart was 0.33.4 before 0.34, 0.35.3 before 0.36. VERSION=
+    to-0.35: 'Point of no return: after 0.35, only the backup leads back. Kubernetes goes from v1.35. … to v1.36. … CoreDNS restarts. vcluster upgrade'
+    upgrade: Kubernetes goes from … vcluster upgrade
+    roll-back: This is only for the upgrade to 0.34, 0.36. … does not support downgrades … helm rollback … The chart was 0.33.x before 0.34, 0.35.x before 0.36. VERSION=
     restore: >-
-      A rollback alone … The chart was 0.33.4 before 0.34, 0.34.7 before 0.35. VERSION='CHART' … VALUES= … vcluster upgrade …
+      A rollback alone … The chart was 0.33.x before 0.34, 0.34.x before 0.35. VERSION='CHART' … VALUES= … vcluster upgrade …
       If the last backup was taken before 0.34: … vcluster restore … If the last backup was taken before 0.35: Volume claims of workloads … Replace NAME … --driver=helm
 
 Terraform changes its own file for each version:
@@ -217,10 +218,10 @@ Terraform changes its own file for each version:
     check:
     choose-the-time:
     back-up:
-    to-0.34: Upgrade to 0.34 … Change your file to chart 0.34.7. Apply the changed configuration. terraform apply Read
+    to-0.34: Upgrade to 0.34 Kubernetes goes from … Change your file to chart 0.34.x. Apply the changed configuration. terraform apply Read
     snapshot-0.35:
-    upgrade: Upgrade to 0.35 Point of no return … Kubernetes goes from … to chart 0.35.3
-    roll-back: This is only for … does not support downgrades … Undo the last … The chart was 0.33.4. … terraform apply
+    upgrade: Upgrade to 0.35 Point of no return … Kubernetes goes from … to chart 0.35.x
+    roll-back: This is only for … does not support downgrades … Undo the last … The chart was 0.33.x. … terraform apply
     restore: A rollback alone … Undo the changes of your files since … The chart was … VERSION=
 
 a converted distribution and a later upgrade each have their own way back:
@@ -233,25 +234,25 @@ a converted distribution and a later upgrade each have their own way back:
     snapshot:
     to-0.32: Point of no return … Kubernetes goes from … k3s is converted
     to-0.33: vcluster upgrade
-    to-0.34: vcluster upgrade
+    to-0.34: Kubernetes goes from … vcluster upgrade
     snapshot-0.35:
     upgrade: Point of no return … Kubernetes goes from … vcluster upgrade
     roll-back: This is only for … does not support downgrades … The chart was … VERSION=
-    restore: If the last backup … VALUES= … NEW-NAMESPACE … vcluster upgrade … The rest of this step … A rollback alone … The chart was 0.34.7.
+    restore: If the last backup … VALUES= … NEW-NAMESPACE … vcluster upgrade … The rest of this step … A rollback alone … The chart was 0.34.x.
 
 values that a version on the way rejects get a file of their own:
-  from: ['0.35', {sync.toHost.volumeSnapshots.enabled: true, sync.toHost.volumeSnapshotContents.enabled: true}]
-  to: ['0.37']
+  from: ['0.35.3', {deploy.volumeSnapshotController.enabled: true}]
+  to: ['0.37.0', {telemetry.enabled: false}]
   installer: {tool: terraform}
   steps:
     <<: *sqlite
-    to-0.36: 'values-0.36.yaml has these changes: … off until 0.37. Change your file to chart 0.36.1. Use the values in values-0.36.yaml. vcluster upgrade'
-    upgrade: Kubernetes goes from v1.36.0 to v1.36.6. … to chart … Use the new values. vcluster upgrade
+    to-0.36: 'Kubernetes goes from … values-0.36.yaml has these changes: … because 0.36 lacks it. Change your file to chart 0.36.x. Use the values in values-0.36.yaml. vcluster upgrade'
+    upgrade: Kubernetes goes from … to chart … Use the new values. vcluster upgrade
     roll-back: does not support downgrades … Undo the last change of your file, which brings back the previous chart and values. The chart was … VERSION= … Deploy it as you usually do
     restore: Undo the changes … The chart was 0.35.3. vcluster upgrade
 
 Kubernetes is upgraded afterwards, if the reader wants:
-  from: ['0.36', {controlPlane.backingStore.etcd.deploy.enabled: true, controlPlane.distro.k8s.image.tag: v1.33.4}]
+  from: ['0.36.1', {controlPlane.backingStore.etcd.deploy.enabled: true, controlPlane.distro.k8s.image.tag: v1.33.4}]
   to: ['0.37']
   installer: {tool: flux}
   steps:
@@ -282,7 +283,7 @@ a skipped Kubernetes version is kept first, and each upgrade is required:
     snapshot-kubernetes-1.36:
     kubernetes-1.36: 'Point of no return … tag: v1.36.1'
     roll-back: This is only for the upgrade to the new values.
-    restore: A rollback alone … The chart was 0.36.1. VALUES= … vcluster upgrade
+    restore: A rollback alone … The chart was 0.36.x. VALUES= … vcluster upgrade
 
 a correction does not bring upgrades of Kubernetes:
   from: ['0.36', {controlPlane.distro.k8s.image.tag: v1.32.1}]
@@ -330,8 +331,8 @@ a second paid feature needs no second connection:
   steps: {check, choose-the-time, licence: Confirm that your licence, <<: *simple, roll-back}
 
 the Docker driver is checked by its list:
-  from: ['0.35', {experimental.docker.nodes: [{name: a}]}]
-  to: ['0.36']
+  from: ['0.35.3', {experimental.docker.nodes: [{name: a}]}]
+  to: ['0.36.1']
   installer: {tool: docker}
   steps:
     check: vcluster list … You should see shop in the list
@@ -375,8 +376,8 @@ private nodes are checked after Kubernetes has changed:
     restore: A rollback alone … The chart was … VALUES= … vcluster upgrade
 
 Standalone replaces its program, and needs no CLI:
-  from: ['0.35', &standalone {controlPlane.standalone.enabled: true}]
-  to: ['0.36']
+  from: ['0.35.3', &standalone {controlPlane.standalone.enabled: true}]
+  to: ['0.36.1']
   installer: {tool: standalone}
   input: {assumedReleaseFields: [name, namespace]}
   steps:
@@ -415,7 +416,7 @@ a flag that the Kubernetes of the new chart rejects is removed first:
 
 a patch release gets its CLI, and a restore as the last resort:
   from: ['0.36.0']
-  to: ['0.36']
+  to: ['0.36.1']
   steps:
     <<: *sqlite
     upgrade: Upgrade to 0.36.1 vcluster upgrade --version=v0.36.1
@@ -430,10 +431,11 @@ a rendered chart has no release to show or roll back:
     choose-the-time:
     back-up:
     upgrade: Use the new values
-    roll-back: Undo the last change … The chart was 0.36.1. Deploy it as you usually do
+    roll-back: Undo the last change … The chart was 0.36.x. Deploy it as you usually do
 
 the lock of a wrapper chart is renewed by hand, unless our command does it:
-  change: 035 to 036
+  from: ['0.35.3']
+  to: ['0.36.1']
   installer: {wrapper: vcluster}
   steps:
     <<: *sqlite

@@ -21,14 +21,17 @@ test.each([
   ['vcluster-0.36.1-rc.1', false],
   ['', false],
 ])('the label "%s" proves chart 0.36.1: %s', async (label, isProven) => {
-  expect(await passesCheck(['0.35', {}], ['0.36', {}], label)).toBe(isProven)
+  expect(await passesCheck(['0.35.3', {}], ['0.36.1', {}], label)).toBe(isProven)
 })
 
 test.each([
   ['v1.35.2', true],
   ['v1.34.0', false],
 ])('the image %s proves an upgrade of Kubernetes alone: %s', async (tag, isProven) => {
-  const pin = (pinned: string): End => ['0.36', nestedValues({ 'controlPlane.distro.k8s.image.tag': pinned })]
+  const pin = (pinned: string): End => [
+    '0.36.1',
+    nestedValues({ 'controlPlane.distro.k8s.image.tag': pinned }),
+  ]
   expect(await passesCheck(pin('v1.34.0'), pin('v1.35.2'), 'vcluster-0.36.1', `kubernetes:${tag}`)).toBe(
     isProven,
   )

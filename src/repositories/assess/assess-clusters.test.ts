@@ -8,6 +8,7 @@ import {
   assessClusters,
 } from '../index.ts'
 import { computeFilesForNextUpgrade } from '../edit/cluster-change.ts'
+import { newestOf } from '../../testing/versions.fixture.ts'
 
 const today = '2026-09-01'
 
@@ -61,7 +62,7 @@ test.each<[string, Readonly<Record<string, string>>]>([
     opened,
     clusters.map((cluster) => ({ ...cluster, needsDecision: false })),
   )
-  expect(files[0]?.after).toBe(referring.replace('0.34.2', '0.35.3'))
+  expect(files[0]?.after).toBe(referring.replace('0.34.2', newestOf('0.35')))
 })
 
 test('includes the values files of Argo CD in the same repository', async () => {
@@ -100,10 +101,10 @@ test('lists blocked clusters first, then the oldest, and counts other files', as
   expect(clusters.map(summary)).toEqual([
     ['shop', 'blocked', null, null, true],
     ['k3s', 'blocked', '0.32.1', 'convert 0.32.1', true],
-    ['snapshots', 'blocked', '0.35.3', 'minor 0.36.1', true],
-    ['old', 'ready', '0.30.1', 'minor 0.31.3', false],
-    ['beside', 'ready', '0.31.0', 'minor 0.32.3', false],
-    ['new', 'ready', '0.34.2', 'minor 0.35.3', false],
+    ['snapshots', 'blocked', '0.35.3', `minor ${newestOf('0.36')}`, true],
+    ['old', 'ready', '0.30.1', `minor ${newestOf('0.31')}`, false],
+    ['beside', 'ready', '0.31.0', `minor ${newestOf('0.32')}`, false],
+    ['new', 'ready', '0.34.2', `minor ${newestOf('0.35')}`, false],
   ])
   expect([unrelatedFileCount, importProblems]).toEqual([1, []])
   expect(clusters.map(({ support }) => support?.state)).toEqual([
@@ -124,7 +125,7 @@ test('names the line of a file that cannot be read', async () => {
 
 test('uses the given version for files without one', async () => {
   const { clusters } = await survey({ 'a/vcluster.yaml': 'telemetry: {enabled: false}\n' }, '0.34')
-  expect(clusters.map(summary)).toEqual([['a', 'ready', '0.34', 'minor 0.35.3', false]])
+  expect(clusters.map(summary)).toEqual([['a', 'ready', '0.34', `minor ${newestOf('0.35')}`, false]])
 })
 
 test('does not decide about values that are elsewhere', async () => {
@@ -148,7 +149,7 @@ test('a step changes only the lines that must change', async () => {
     values: next.values,
   }
   expect(await createUpgradedFile(text, step)).toEqual({
-    text: text.replace('0.35.3', '0.36.1').replace(snapshots, ''),
+    text: text.replace('0.35.3', newestOf('0.36')).replace(snapshots, ''),
     kind: 'file',
     hasNewChartVersion: true,
   })

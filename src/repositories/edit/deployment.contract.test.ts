@@ -4,6 +4,7 @@ import { blocksOfStep } from '../../operate/plan/plan-between.fixture.ts'
 import { commandsIn, wordsIn } from '../../operate/runbook/stores/stand-ins.fixture.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
 import { application, filesOf, helmCommand, release, type Texts } from './files.fixture.ts'
+import { newestOf } from '../../testing/versions.fixture.ts'
 
 const upgrade = (texts: Texts, label = 'red') =>
   changeInFiles(filesOf(texts), label, (config) => applyPatch(config, { chart: '0.36' }))
@@ -50,7 +51,7 @@ test.each<[string, Texts, string]>([
   [
     'a Makefile that only creates',
     { ...values, Makefile: `up:\n\t${create}\n` },
-    '0.36.1 --values=red.yaml --upgrade',
+    `${newestOf('0.36')} --values=red.yaml --upgrade`,
   ],
   ['a plain command of Helm', script(helmCommand('red', '-f red.yaml --wait')), 'helm upgrade red vcluster'],
   [
@@ -116,7 +117,7 @@ test.each<[string, Texts]>([
   ],
 ])('the user deploys with %s, also on the way back', async (_, texts) => {
   for (const [step, version] of [
-    ['upgrade', '0.36.1'],
+    ['upgrade', newestOf('0.36')],
     ['roll-back', '0.35.3'],
     ['restore', '0.35.3'],
   ] as const) {
@@ -153,7 +154,7 @@ test('a patch whose place has changed is rejected, and never upgrades the releas
   const { patches, steps } = await upgrade({ 'all.yaml': text }, 'staging')
   expect(JSON.stringify(steps)).not.toContain('-C1')
   const [patched] = afterGitApply(filesOf({ 'all.yaml': text }), patches)
-  expect(patched?.text.match(/0\.3\d\.\d/g)).toEqual(['0.36.1', '0.35.3'])
+  expect(patched?.text.match(/0\.3\d\.\d+/g)).toEqual([newestOf('0.36'), '0.35.3'])
   expect(() => afterGitApply(filesOf({ 'all.yaml': text.replace(remediation, '') }), patches)).toThrow(
     'does not apply',
   )

@@ -126,12 +126,12 @@ test('each instruction has its own obstacle, and quotes no secret or long value'
 })
 
 test.each([
-  { from: '0.36', wrapperKey: undefined, words: /^Set logging.encoding to "json"\.$/ },
+  { from: '0.36.1', wrapperKey: undefined, words: /^Set logging.encoding to "json"\.$/ },
   { from: '0.36.0', wrapperKey: 'inner', words: /^In Chart.yaml.* 0\.36\.1.*\nSet inner.logging.encoding/ },
 ])(
   'a plan from $from without the files lists the edits to make by hand',
   async ({ from, wrapperKey, words }) => {
-    const input = await inputBetween([from, {}], ['0.36', logs('json')], 'flux')
+    const input = await inputBetween([from, {}], ['0.36.1', logs('json')], 'flux')
     const plan = planManualUpgrade({ ...input, installer: { ...input.installer, wrapper: wrapperKey } })
     expect(wordsIn(blocksOfStep(plan, 'edit-files'))).toMatch(words)
   },

@@ -3,6 +3,7 @@ import { parse } from 'yaml'
 import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { logs, release } from './files.fixture.ts'
 import { createUpgradedFile } from './step-file.ts'
+import { newestOf } from '../../testing/versions.fixture.ts'
 
 async function upgrade(text: string | null, wrapperChartKey?: string) {
   const chart = await loadChartOfMinor('0.36')
@@ -20,7 +21,7 @@ const values = '  values: {logging: {encoding: json}}\n'
 test('an upgraded file tells whether it has the new version', async () => {
   expect(await upgrade(release('red', values))).toEqual({
     kind: 'file',
-    text: release('red', values, '0.36.1'),
+    text: release('red', values, newestOf('0.36')),
     hasNewChartVersion: true,
   })
   const withReference = release('red', values).replace(

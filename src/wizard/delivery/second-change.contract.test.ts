@@ -24,6 +24,7 @@ import { sampleOf } from '../../testing/test-depth.setup.ts'
 import { acted, environment, clicked, firstVisit, typed } from '../actions/wander.fixture.ts'
 import { delivered } from './deliver.fixture.ts'
 import { buildOverridesWithSecretReferences } from './secret-references.ts'
+import { newestOf } from '../../testing/versions.fixture.ts'
 
 const size = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.size'
 const env = 'controlPlane.statefulSet.env'
@@ -120,7 +121,9 @@ test.each(['argo-cd', 'flux', 'helm', 'terraform'] as const)(
       ({ uniqueLabel, importedRelease }) =>
         `${uniqueLabel} ${importedRelease.exactChartVersion} ${importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)}`,
     )
-    expect(rows.toSorted()).toEqual(['blue 0.35.3 true', 'green 0.35.3 true', 'red 0.35.3 true'])
+    expect(rows.toSorted()).toEqual(
+      ['blue', 'green', 'red'].map((name) => `${name} ${newestOf('0.35')} true`),
+    )
   },
 )
 

@@ -7,6 +7,7 @@ import { type JsonObject, deriveValuesOnly } from '../../core/index.ts'
 import { valueEditingSteps } from './field-index.ts'
 import type { ConfigCondition, FieldEntry, FieldGroup, Step, Suggestion } from '../form/step.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
+import { loadNewestVersions } from '../../testing/versions.fixture.ts'
 
 interface Setup {
   readonly minor: string
@@ -150,7 +151,8 @@ const valuesOf = (suggestions: readonly Suggestion[]): string[] => suggestions.m
 
 test('suggests the tags that the chart lists', async () => {
   const current = await suggestionsFor('controlPlane.distro.k8s.image.tag', '0.36')
-  expect(current[0]).toEqual({ value: 'v1.36.0', note: 'Kubernetes 1.36.' })
+  const { kubernetes } = await loadNewestVersions('0.36')
+  expect(current[0]).toEqual({ value: kubernetes, note: 'Kubernetes 1.36.' })
   expect(valuesOf(await suggestionsFor('controlPlane.distro.k8s.version', '0.24'))).toContain('v1.32.1')
   expect(await suggestionsFor(etcdTag, '0.36')).toContainEqual({
     value: '3.5.21-0',

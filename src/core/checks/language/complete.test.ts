@@ -40,7 +40,7 @@ const sets = 'controlPlane:\n  statefulSet:\n'
 
 describe('listCompletions', () => {
   beforeAll(async () => {
-    language = await languageOf('0.36')
+    language = await languageOf('0.36.1')
     older = await languageOf('0.25')
   })
 
@@ -189,7 +189,7 @@ function over(source: string): Hover | null {
 
 describe('findHover', () => {
   beforeAll(async () => {
-    language = await languageOf('0.36')
+    language = await languageOf('0.36.1')
   })
 
   describe('shows', () => {

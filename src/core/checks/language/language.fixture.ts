@@ -1,11 +1,12 @@
-import { loadCatalog } from '../../chart/catalog/load-catalog.ts'
+import { toMinor } from '../../text/formats/minor.ts'
+import { loadExactCatalog } from '../../chart/catalog/load-catalog.ts'
 import { loadKnownSettingsTree, loadLifetimeLookup } from '../../chart/catalog/lifetimes.ts'
 import type { EditorChartData } from './typed-setting.ts'
 
-/** The language services of a chart minor version, without help texts. */
-export async function languageOf(minor: string): Promise<EditorChartData> {
-  const catalog = await loadCatalog(minor)
-  if (!catalog) throw new Error(`no facts for ${minor}`)
+/** The language services of a chart version, without help texts. */
+export async function languageOf(version: string): Promise<EditorChartData> {
+  const catalog = await loadExactCatalog(toMinor(version), version)
+  if (!catalog) throw new Error(`no facts for ${version}`)
   return {
     catalog,
     findLifetime: await loadLifetimeLookup(),

@@ -28,6 +28,7 @@ const linesOf = (codec: string): readonly string[] =>
  * meaning never change.
  */
 const frozen = [
+  { codec: '8', lines: 19, hash: '99a9077f474e21a3b40c5ccaac39421130d7ef83953df2a8662a84dc33628157' },
   { codec: '7', lines: 20, hash: '0aceffbc0ccb005362f8fe125c4a51ffb3eebda8a7fcb13968af6c9589fe844c' },
   { codec: '6', lines: 20, hash: '86b71c1cb6050dbeba9e42c73e5fb0a5bbbf589fd091fc1d59816edbbdace385' },
   { codec: '5', lines: 18, hash: 'dccbfef9f41a02db8ca85eeab825747edb1350dfe2514dfeb2fe9dff0264da0f' },
@@ -83,11 +84,12 @@ describe.each(frozen)('links of codec $codec', ({ codec, lines, hash }) => {
     const wrong = links.filter(({ fragment, meaning }) => {
       const decoded = decodeLink(fragment, defaultConfig, charts)
       if (!decoded.ok) return true
-      const { chart, release, cluster, overrides: values, mutes, notSecret } = decoded.config
+      const { chart, version, release, cluster, overrides: values, mutes, notSecret } = decoded.config
       const { place, senderNote, omittedContent } = decoded
       const notes = 'file' in meaning ? { note: senderNote, file: decoded.config.text } : {}
       const opened = {
         chart,
+        version: version ?? undefined,
         release,
         cluster,
         values,

@@ -4,7 +4,7 @@ import { wordsIn } from '../../runbook/stores/stand-ins.fixture.ts'
 import { inputBetween, upgradeIn } from '../plan-between.fixture.ts'
 import { buildMainStepIntroduction } from './main-step.ts'
 
-const input = await inputBetween(['0.35', {}], ['0.36', {}])
+const input = await inputBetween(['0.35', {}], ['0.36.1', {}])
 const files = { allFileNames: [], newStateFile: 'new.yaml' }
 const wrapped = { wrapper: 'inner', chartFolder: 'a' }
 

@@ -10,6 +10,7 @@ import { listProgramCalls } from '../../runbook/write.ts'
 import type { PlannedUpgrade } from '../input.ts'
 import { inputBetween, upgradeIn } from '../plan-between.fixture.ts'
 import { findNewHostChecks, buildPreparationSteps } from './preparations.ts'
+import { newestOf } from '../../../testing/versions.fixture.ts'
 
 const usual = await inputBetween(['0.36', {}], ['0.36', {}])
 
@@ -39,7 +40,7 @@ test.each<[string, Partial<PlannedUpgrade>, string[]]>([
 
 const secret = (name: string) => ({ name, valueFrom: { secretKeyRef: { name, key: 'a' } } })
 const withSecrets = (...names: readonly string[]) => ({ 'controlPlane.statefulSet.env': names.map(secret) })
-const noRole = { 'rbac.clusterRole.enabled': false }
+const noRole = { 'rbac.clusterRole.enabled': false, 'rbac.enableVolumeSnapshotRules.enabled': false }
 
 test.each<[string, JsonObject, JsonObject, string[]]>([
   ['a second Secret', withSecrets('old'), withSecrets('old', 'new'), ['Secret new']],
@@ -102,7 +103,7 @@ test('only the images that an upgrade adds are copied', async () => {
       ({ id }) => id === 'mirror',
     )?.blocks
   const blocks = mirrored({}) ?? []
-  expect(commandsIn(blocks).join()).toContain('vcluster-pro:0.36.1')
+  expect(commandsIn(blocks).join()).toContain(`vcluster-pro:${newestOf('0.36')}`)
   expect(commandsIn(blocks).join()).not.toContain('coredns')
   expect(listProgramCalls(blocks).map(({ changeScope }) => changeScope)).toEqual(['machine'])
   const unneeded = [

@@ -6,8 +6,9 @@ import type { PlannedUpgrade } from '../input.ts'
 import { inputBetween, upgradeIn } from '../plan-between.fixture.ts'
 import { buildTableStep, type Table } from './table-step.ts'
 
+// Both images change between these releases.
 const etcd = nestedValues({ 'controlPlane.backingStore.etcd.deploy.enabled': true })
-const helm = await inputBetween(['0.36', etcd], ['0.37', { ...etcd, logging: { encoding: 'json' } }])
+const helm = await inputBetween(['0.36.1', etcd], ['0.37.7', { ...etcd, logging: { encoding: 'json' } }])
 const flux = { ...helm, installer: { ...helm.installer, tool: 'flux' } } as const
 const version = helm.newRelease.catalog.chartVersion
 const final = { undoMethod: { kind: 'restore', effects: [] } } as const

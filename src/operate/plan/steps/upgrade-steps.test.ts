@@ -8,6 +8,7 @@ import { inputBetween, planBetween, upgradeIn } from '../plan-between.fixture.ts
 import type { Plan } from '../plan.ts'
 import { buildUpgradeSteps } from './upgrade-steps.ts'
 import { readEtcdTag } from '../../../core/cluster/changes/release-versions.ts'
+import { withNewest } from '../../../testing/versions.fixture.ts'
 
 const stepOf = ({ steps }: Plan, id: string): string =>
   JSON.stringify(steps.find((step) => step.id === id) ?? null)
@@ -70,9 +71,10 @@ test('an answer in the new values applies from the version on that needs it', as
   expect(stepOf(plan, 'warnings-0.31')).toBe('null')
 })
 
-test('a feature that one version lacks is named there', async () => {
+test('an upgrade through 0.36 keeps the sync of volume snapshots', async () => {
   const values = nestedValues({ 'sync.toHost.volumeSnapshots.enabled': true })
-  expect(stepOf(await planBetween(['0.35', values], ['0.37', values]), 'to-0.36')).toContain('off until 0.37')
+  const { upgrades } = await planBetween(['0.35', values], ['0.37', values])
+  expect(upgrades.map(({ to }) => to.overrides)).toEqual([values, values])
 })
 
 test('the CLI changes once for each version, before it is used', async () => {
@@ -91,7 +93,7 @@ test('the CLI changes once for each version, before it is used', async () => {
 test('an own registry gets the images of each version first', async () => {
   const values = nestedValues({ 'controlPlane.advanced.defaultImageRegistry': 'registry.example.com' })
   const plan = await planBetween(['0.34', values], ['0.36', values])
-  expect(stepOf(plan, 'mirror')).toMatch(/:0\.35\.3.*:0\.36\.1/)
+  expect(stepOf(plan, 'mirror')).toMatch(new RegExp(withNewest(':0.35.x.*:0.36.x')))
 })
 const synced = (key: string) => ({ sync: { toHost: { customResources: { [key]: { enabled: true } } } } })
 

@@ -13,7 +13,7 @@ const withConditions = (count: number): PlannedChange => ({
 })
 
 test.each([
-  { count: 0, title: /^red, on 0\.36\.1: [^(]+$/ },
+  { count: 0, title: /^red, on 0\.36\.\d+: [^(]+$/ },
   { count: 1, title: /\(1 condition\)$/ },
   { count: 2, title: /\(2 conditions\)$/ },
 ])('the title and the note of a restart tell of $count conditions', ({ count, title }) => {

@@ -99,7 +99,7 @@ describe.each(shells)('a shared procedure in %s', (shell) => {
 
 test.each([
   ['they have different hosts', applicationSet('https://{{team}}.example'), '0.37'],
-  ['a sync may need pruning', applicationSet('https://kubernetes.default.svc', '0.35.3'), '0.36'],
+  ['a sync may need pruning', applicationSet('https://kubernetes.default.svc', '0.25.2'), '0.26'],
 ])('the reader upgrades one cluster at a time if %s', async (_, texts, chart) => {
   const { steps } = await upgrade(texts, chart)
   expect(findScript(steps, 'upgrade', 'argocd app sync')).toContain('case "$cluster" in')

@@ -146,20 +146,19 @@ describe('scheduled backups of deployed etcd', () => {
     expect(viewOf(fill(saved, { 'Bucket URL': 's3://ab' })).valuesYaml).not.toContain('TO FILL IN')
   })
 
+  const onChart = (answer: string) => acted(firstVisit(), { type: 'answer', question: 'chart', answer })
+
   test.each([
     ['0.28', 'volume', undefined, undefined],
     ['0.29', 'volume', undefined, 'error'],
-    ['0.34', 's3', undefined, 'error'],
+    ['0.34.7', 's3', undefined, 'error'],
+    ['0.34.9', 's3', undefined, 'info'],
     ['0.35', 'volume', undefined, undefined],
     ['0.35', 's3', undefined, 'info'],
     ['0.36', 'volume', '3.6.4-0', 'error'],
     ['0.36', 'volume', 'hardened', 'warning'],
   ] as const)('of 1.1.0 in %s, to %s, with the tag %s: %s', (chart, storage, tag, severity) => {
-    const start = typed(
-      clicked(firstVisit(), `chart: ${chart}`),
-      'controlPlane.backingStore.etcd.deploy.statefulSet.image.tag',
-      tag,
-    )
+    const start = typed(onChart(chart), 'controlPlane.backingStore.etcd.deploy.statefulSet.image.tag', tag)
     const old = typed(
       start,
       manifests,
@@ -180,9 +179,7 @@ describe('scheduled backups of deployed etcd', () => {
     ['confirm', 'backoffLimit: 1', 'backoffLimit: 5'],
     ['confirm', '{name: "keys"}', '{name: "keys", optional: true}'],
   ])('of 1.1.0 have a %s fix after %s became %s', (kind, from, to) => {
-    const { findings } = viewOf(
-      typed(clicked(firstVisit(), 'chart: 0.34'), manifests, oldJobs.s3.replace(from, to)),
-    )
+    const { findings } = viewOf(typed(onChart('0.34.7'), manifests, oldJobs.s3.replace(from, to)))
     expect(findings.find(({ rule }) => rule === 'backup-job-broken')?.fix?.kind).toBe(kind)
   })
 

@@ -24,6 +24,7 @@ import { platforms } from '../../form/conditions.ts'
 import { parseDownloadComments, buildEditorChangePatch } from './open-file.ts'
 import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { allPresets } from './presets.ts'
+import { newestOf } from '../../../testing/versions.fixture.ts'
 
 const fileOf = (config: Config): string => viewOf(config).valuesYaml
 const pasted = (config: Config, text: string): Config =>
@@ -54,7 +55,7 @@ test.each([
 test('the header stays true in a file that the user has typed in', () => {
   const edited = pasted(firstVisit(), `${fileOf(firstVisit())}# Mine\n`)
   expect(fileOf(named(clicked(edited, 'platform: gke', 'chart: 0.34'))).split('\n', 3)).toEqual([
-    '# Highly available on Google GKE, vCluster 0.34.7',
+    `# Highly available on Google GKE, vCluster ${newestOf('0.34')}`,
     '# Name shop, namespace sales.',
     'controlPlane:',
   ])

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   type Catalog,
+  getCatalogOfExactVersion,
   listChartSettings,
   loadCatalog,
   chartMinorsNewestFirst,
@@ -38,7 +39,7 @@ test.each(endsOf(chartMinorsNewestFirst))(
 test('omits kinds that the chart rejects', async () => {
   const path = 'sync.toHost.volumeSnapshots.enabled'
   expect(pathsIn(await catalogOf('0.35'))).toContain(path)
-  expect(pathsIn(await catalogOf('0.36'))).not.toContain(path)
+  expect(pathsIn(getCatalogOfExactVersion(await catalogOf('0.36'), '0.36.1'))).not.toContain(path)
 })
 
 test('lists the kinds of a chart that does not exist yet', async () => {

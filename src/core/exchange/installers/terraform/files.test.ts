@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { madeFiles } from '../shared/made-files.fixture.ts'
 import { offlineValues, targetInput } from '../shared/target-input.fixture.ts'
 import { terraformInstaller } from './index.ts'
+import { newestOf } from '../../../../testing/versions.fixture.ts'
 
 test('an install reads the values file next to it', async () => {
   const files = madeFiles(terraformInstaller, await targetInput())
@@ -9,7 +10,7 @@ test('an install reads the values file next to it', async () => {
   name             = "my-vcluster"
   repository       = "https://charts.loft.sh"
   chart            = "vcluster"
-  version          = "0.38.0"
+  version          = "${newestOf('0.38')}"
   namespace        = "vcluster-my-vcluster"
   create_namespace = true
   reset_values     = true
