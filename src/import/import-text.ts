@@ -240,7 +240,9 @@ async function convertToOverrides(
   const chartHints: ImportChartHints = {
     requestedMinor: resolveVersion(options.chart ?? '').id,
     minorInText: vcluster.chartVersion.supportedMinor ?? options.fallbackChart ?? null,
-    versionInText: parseExactChartVersion(vcluster.chartVersion.versionText),
+    statedVersion:
+      parseExactChartVersion(vcluster.chartVersion.versionText) ??
+      parseExactChartVersion(options.version ?? null),
     requestedLegacyDistro: options.distro,
     knownSettings,
   }

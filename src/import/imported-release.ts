@@ -74,6 +74,7 @@ export async function buildImportedRelease(context: ImportContext): Promise<Impo
   return {
     ok: true,
     ...(gitChart && { gitChart }),
+    ...(context.vcluster.innerRelease.includesChartDefaults && { includesChartDefaults: true }),
     ...buildKindAndTitle(context),
     values: context.overrides.values,
     valuesFileText: buildValuesFileText(context),

@@ -4,11 +4,11 @@ import {
   chartMinorsNewestStableFirst,
   listPatchCatalogs,
 } from '../core/chart/catalog/catalog.ts'
-import { loadExactCatalog } from '../core/chart/catalog/load-catalog.ts'
+import { loadCatalog, loadExactCatalog } from '../core/chart/catalog/load-catalog.ts'
 import type { KnownSettingsTree } from '../core/chart/catalog/lifetimes.ts'
 import { setOwnProperty, isObject, type Json, type JsonObject } from '../core/text/json.ts'
 import { minimiseOverrides } from '../core/text/values/coalesce.ts'
-import { diffValues, getAtPath } from '../core/text/values/tree.ts'
+import { diffValues, getAtPath, type PathChange } from '../core/text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
 import { listCompatibleMinors, findBestMatchingChart } from './versions/minors.ts'
 import {
@@ -18,7 +18,7 @@ import {
   createMissingValuesNote,
 } from './result.ts'
 import { formatChartChoice } from '../core/chart/releases/resolve-version.ts'
-import { formatChartVersion } from '../core/text/formats/minor.ts'
+import { formatChartVersion, toMinor } from '../core/text/formats/minor.ts'
 import type { LegacyDistro } from '../core/chart/legacy/row.ts'
 
 // Reduces imported values to overrides (the values that differ from the chart defaults) and picks the chart
@@ -31,8 +31,8 @@ export interface ImportChartHints {
   readonly requestedMinor: string | null
   /** The minor version that the imported text names, if we support it. */
   readonly minorInText: string | null
-  /** The exact version that the imported text names. */
-  readonly versionInText: string | null
+  /** The exact version that the imported text names, or else the caller. */
+  readonly statedVersion: string | null
   /** The distribution that the caller names. Only the conversion of values before 0.20 uses it. */
   readonly requestedLegacyDistro: LegacyDistro | undefined
   /** All settings, each with the chart versions that have it. */
@@ -84,7 +84,7 @@ export async function reduceReleaseToOverrides(
 async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): Promise<Reduction> {
   const minor = hints.minorInText ?? (await findBestMatchingChart(values, hints.knownSettings))
   const catalog = await findClosestCatalog([minor], hints, (defaults) =>
-    diffValues({}, minimiseOverrides(defaults, values)),
+    diffValues(defaults, values).filter(({ after }) => after !== undefined),
   )
   const overrides = minimiseOverrides(catalog?.defaults ?? {}, values)
   const message = t`These values are incomplete: a part was cut off. The defaults of chart ${formatChartVersion(minor)} are used for it.`
@@ -122,28 +122,31 @@ async function listPossibleMinors(values: JsonObject, hints: ImportChartHints): 
 }
 
 /**
- * Finds the release whose defaults differ least from the values. In a tie, the first of `minors` wins, and
- * its newest release. The defaults of another patch release would pin its images, and delete its new keys.
+ * Finds the release that printed the values. The defaults of another patch release would pin its images, or
+ * drop the user's. Unless its keys contradict the stated release, that is it. Otherwise, the defaults that
+ * differ least decide: in a tie, the first of `minors`, and its newest release.
  */
 async function findClosestCatalog(
   minors: readonly string[],
-  { versionInText }: ImportChartHints,
-  listDifferences: (defaults: JsonObject) => readonly unknown[],
+  { statedVersion }: ImportChartHints,
+  listDifferences: (defaults: JsonObject) => readonly PathChange[],
 ): Promise<Catalog | null> {
-  const catalogs = (await Promise.all(minors.map((minor) => loadExactCatalog(minor, versionInText))))
-    .filter((catalog) => catalog !== null)
-    .flatMap((catalog) => (catalog.chartVersion === versionInText ? catalog : listPatchCatalogs(catalog)))
-  let closestCatalog: Catalog | null = null
-  let fewestDifferences = Infinity
-  for (const catalog of catalogs) {
-    const differenceCount = listDifferences(catalog.defaults).length
-    if (differenceCount < fewestDifferences) {
-      closestCatalog = catalog
-      fewestDifferences = differenceCount
-    }
-  }
-  return closestCatalog
+  const catalogs = (await Promise.all(minors.map(loadCatalog))).filter((catalog) => catalog !== null)
+  const [closest] = catalogs
+    .flatMap(listPatchCatalogs)
+    .map((catalog) => ({ catalog, differences: listDifferences(catalog.defaults) }))
+    .toSorted((a, b) => a.differences.length - b.differences.length)
+  if (!closest) return null
+  const statedMinor = minors.find((minor) => toMinor(minor) === toMinor(statedVersion ?? ''))
+  const stated = statedMinor && (await loadExactCatalog(statedMinor, statedVersion))
+  if (!stated) return closest.catalog
+  const isContradicted =
+    countOneSidedKeys(listDifferences(stated.defaults)) > countOneSidedKeys(closest.differences)
+  return isContradicted ? closest.catalog : stated
 }
+
+const countOneSidedKeys = (differences: readonly PathChange[]): number =>
+  differences.filter(({ before, after }) => before === undefined || after === undefined).length
 
 /**
  * Adds a null for each default that the full values lack, because that is how an override removes a default.

@@ -1,17 +1,19 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { loadExactCatalog } from '../../core/chart/catalog/load-catalog.ts'
 import { applyPatch, defaultConfig, encodeLink } from '../../core/index.ts'
+import { dumpYaml } from '../../core/text/values/write-yaml.ts'
 import { newestOf } from '../../testing/versions.fixture.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
 
 const download = '# For vCluster 0.38.0\n# Name shop, namespace team.\ntelemetry:\n  enabled: false\n'
 const newest = newestOf('0.38')
 
-async function paste(): Promise<TestPage> {
+async function paste(text = download): Promise<TestPage> {
   const page = await openPage()
   await page.user.click(screen.getByRole('link', { name: 'Open existing' }))
   await page.user.click(await screen.findByRole('textbox', { name: 'Running configuration' }))
-  await page.user.paste(download)
+  await page.user.paste(text)
   return page
 }
 
@@ -35,6 +37,18 @@ test('a file that was never deployed keeps its release', async () => {
   await user.click(notInstalled)
   await waitFor(() => expect(config().cluster.previous).toBeNull())
   expect(values()).toContain('vCluster 0.38.0')
+})
+
+test('complete values keep the images that the entered release does not have by default', async () => {
+  // The user of 0.36.4 has kept both images of 0.36.3.
+  const { defaults } = (await loadExactCatalog('0.36', '0.36.3')) ?? { defaults: {} }
+  const { user, config } = await paste(`COMPUTED VALUES:\n${dumpYaml(defaults)}`)
+  await user.type(await screen.findByRole('textbox', { name: 'Running version' }), '0.36.4')
+  await screen.findByText(/2 settings/)
+  await user.click(screen.getByRole('button', { name: 'Open' }))
+  await waitFor(() =>
+    expect(JSON.stringify(config().cluster.previous?.values)).toMatch(/3\.6\.8-0.*v1\.36\.0/),
+  )
 })
 
 test('a link to a package that this site lacks keeps its patch release', async () => {

@@ -67,7 +67,7 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
   })
   const fields = { ...emptyFields, ...useWatch({ control }) }
   const enteredVersion = parseChartVersion(fields.version)
-  const isParsedForEnteredVersion = useReparseForMinor(parsedImport, enteredVersion?.chartMinor)
+  const isParsedForEnteredVersion = useReparseForVersion(parsedImport, enteredVersion)
 
   // react-hook-form does not validate again when the user imports another text, although the fields and the
   // schema then change. So the errors are computed on each render.
@@ -119,16 +119,17 @@ function readEarlierAnswers(imported: ImportedRelease): Partial<typeof emptyFiel
 }
 
 /**
- * If the user has entered another chart minor, starts parsing the imported text again for that minor. Returns
- * whether the current result is for the entered minor.
+ * If the user has entered another version, starts parsing the imported text again for it. Returns whether the
+ * current result is for the entered version.
  */
-function useReparseForMinor(parsedImport: ParsedImport, enteredMinor: string | undefined): boolean {
-  const parsedMinor = parsedImport.chartMinor
-  const wantedMinor = enteredMinor ?? parsedMinor
+function useReparseForVersion(parsedImport: ParsedImport, entered: EnteredVersion | null): boolean {
+  const chartMinor = entered?.chartMinor ?? parsedImport.chartMinor
+  const version = parsedImport.imported.includesChartDefaults ? entered?.exactChartVersion : undefined
+  const isParsed = chartMinor === parsedImport.chartMinor && version === parsedImport.version
   useEffect(() => {
-    if (wantedMinor !== parsedMinor) reparseImport({ chartMinor: wantedMinor })
-  }, [wantedMinor, parsedMinor])
-  return wantedMinor === parsedMinor
+    if (!isParsed) reparseImport({ chartMinor, version })
+  }, [isParsed, chartMinor, version])
+  return isParsed
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   severities,
   tierNames,
   measuredMemory,
+  describeSettingOfLaterPatch,
 } from '../../core/index.ts'
 import { findYamlHelpText } from '../../wizard/help/index.ts'
 import { findTranslatedSettingTitle } from '../../wizard/help/setting-title.ts'
@@ -84,7 +85,14 @@ async function listFacts(path: Path, catalog: Catalog): Promise<readonly Setting
 
   const facts = setting
     ? listCatalogFacts(setting, catalog)
-    : [{ label: 'Note', text: `chart ${formatChartVersion(catalog.minor)} does not have this setting` }]
+    : [
+        {
+          label: 'Note',
+          text:
+            describeSettingOfLaterPatch(catalog, path) ??
+            `chart ${formatChartVersion(catalog.minor)} does not have this setting`,
+        },
+      ]
   if (!versionRange) return facts
   const versionsText = describeSettingVersions(versionRange).replace(versionsPrefixPattern, '')
   return [...facts, { label: 'Versions', text: versionsText }]

@@ -1,4 +1,4 @@
-import { applyPatch, type Fix } from '../../core/index.ts'
+import { applyPatch, type Fix, isChartPackageId } from '../../core/index.ts'
 import { updateInstallerFile } from '../../import/write-back/rewrite.ts'
 import type { Io } from '../command.ts'
 import type { LintedRelease } from '../lint/check.ts'
@@ -16,6 +16,7 @@ export interface DocumentFinding extends LocatedFinding {
 
 /** What completion and hover need to know about a document. */
 export interface DocumentValuesInfo {
+  /** The exact version, or the ID of a package. */
   readonly chartMinor: string
   /** False if the values are inside something else, such as a HelmRelease. */
   readonly isPlainValuesFile: boolean
@@ -61,8 +62,12 @@ function listFindingsInFile(release: LintedRelease, filePath: string): readonly 
 function findValuesInfo(releases: readonly LintedRelease[]): DocumentValuesInfo | null {
   for (const release of releases) {
     const { importResult } = release.loadedRelease
+    const { minor, chartVersion } = release.chart.catalog
     if (importResult.ok)
-      return { chartMinor: release.chart.catalog.minor, isPlainValuesFile: importResult.isValuesFile }
+      return {
+        chartMinor: isChartPackageId(minor) ? minor : chartVersion,
+        isPlainValuesFile: importResult.isValuesFile,
+      }
   }
   return null
 }

@@ -121,6 +121,19 @@ test('what is not known about the running release is said, not filled in', async
   expect(code).toBe(0)
   const stated = await plan(on, off, '--from-chart', '0.36.1', '--name', 'a', '--namespace', 'team')
   expect(stated.out).not.toMatch(/assumes|Replace NAME/)
+  const ofMinor = await plan(
+    on,
+    off,
+    '--from-chart',
+    '0.36',
+    '--name',
+    'a',
+    '--namespace',
+    'team',
+    '-o',
+    'json',
+  )
+  expect(JSON.parse(ofMinor.out).assumed).toEqual(['version'])
   expect(JSON.parse((await plan(on, flux(''), '-o', 'json')).out)).toMatchObject({ assumed: ['version'] })
 })
 

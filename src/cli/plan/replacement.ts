@@ -11,7 +11,7 @@ import {
 import { toPrintableLine } from '../safe-text.ts'
 import { toEffectJson, type PlanJson } from './json.ts'
 import type { LoadedChange } from './load-change.ts'
-import type { PlanSide } from './sides.ts'
+import { type PlanSide, toAssumedJson } from './sides.ts'
 import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/text/markdown.ts'
 
 // A release is identified by its name, its namespace and the object that installs it. If a change alters one
@@ -97,7 +97,7 @@ export function toReplacementJson(replacement: ReleaseReplacement): PlanJson {
     to: replacement.newChartVersion,
     identity: identityChanges,
     missing: replacement.unreadableValuesNotes,
-    assumed: replacement.assumedFacts,
+    assumed: toAssumedJson(replacement.assumedFacts),
     from: replacement.runningChartVersion,
     support: replacement.newChartSupport,
     ...(hasVersionsFromComments && { headerVersions: versionsFromComments }),

@@ -90,7 +90,7 @@ function describeAssumptions(change: ChangeDetails): readonly string[] {
       `The running version is not known. This plan assumes ${change.from.catalog.chartVersion}, and is wrong for any other. Set it with --from-chart.`,
     )
   }
-  if (change.isPatchAssumed) {
+  if (change.assumed.includes('patch')) {
     sentences.push(
       `The running patch release is not known. This plan assumes ${change.from.catalog.chartVersion}. Set it with --from-chart.`,
     )

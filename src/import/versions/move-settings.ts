@@ -23,7 +23,7 @@ import { convertLegacyExcerpt } from '../legacy/convert-legacy.ts'
 import { isLegacySettingPath } from '../legacy/legacy-format.ts'
 import { listCompatibleMinors, existsInMinor } from './minors.ts'
 import { listUnknownKeyNotes } from '../notes/unknown-key-notes.ts'
-import { createCautionNote, type ImportedRelease, type ImportNote } from '../result.ts'
+import type { ImportedRelease, ImportNote } from '../result.ts'
 import { formatChartVersion, isChartPackageId } from '../../core/text/formats/minor.ts'
 import { findChartSetting } from '../../core/chart/catalog/fields.ts'
 
@@ -179,5 +179,5 @@ function listDistroNotes(oldValues: JsonObject, newValues: JsonObject): readonly
 const listLaterPatchNotes = (values: JsonObject, catalog: Catalog): readonly ImportNote[] =>
   diffValues({}, values).flatMap(({ path }) => {
     const message = describeSettingOfLaterPatch(catalog, path)
-    return message === null ? [] : createCautionNote(message)
+    return message === null ? [] : { kind: 'unknown' as const, path: [], message }
   })

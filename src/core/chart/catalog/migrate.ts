@@ -2,6 +2,7 @@ import type { Edit } from '../../config.ts'
 import { isMinorAtLeast } from '../../text/formats/minor.ts'
 import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
 import { isSameJson, getAtPath, isPathPrefix, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
+import { minimiseOverrides } from '../../text/values/coalesce.ts'
 import type { Catalog } from './catalog.ts'
 import { findChartSetting, supportsSetting } from './fields.ts'
 import { findLaterPatchWithSetting } from './later-patch.ts'
@@ -49,9 +50,7 @@ export function migrateValues(originalOverrides: JsonObject, catalog: Catalog): 
     const oldValue = getAtPath(migration.values, entry.oldPath)
     if (oldValue === undefined || !shouldApplyEntry(entry, oldValue, catalog)) continue
     const partInstructions = listPartInstructions(entry, oldValue, originalOverrides)
-    const migrated = migrateSetting({ entry, oldValue, partInstructions }, migration, catalog)
-    const isDropped = migrated.droppedPaths.length > migration.droppedPaths.length
-    if (!isDropped || !findLaterPatchWithSetting(catalog, entry.oldPath)) migration = migrated
+    migration = migrateSetting({ entry, oldValue, partInstructions }, migration, catalog)
   }
   return migration
 }
@@ -69,7 +68,18 @@ function shouldApplyEntry(entry: MovedSetting, value: Json, catalog: Catalog): b
   if (changesOnlyType) return hasOutdatedType(entry, value, catalog)
   // The table may have several entries for one old path. Only one of them may be applied.
   const isEntryForChart = chooseEntryForChart(entry.oldPath, catalog) === entry
-  return isEntryForChart && !supportsSetting(catalog, entry.oldPath)
+  return (
+    isEntryForChart && !supportsSetting(catalog, entry.oldPath) && !mattersInLaterPatch(entry, value, catalog)
+  )
+}
+
+/** Checks whether a later patch release accepts the setting again, and has another default for it. */
+function mattersInLaterPatch({ oldPath }: MovedSetting, value: Json, catalog: Catalog): boolean {
+  const laterCatalog = findLaterPatchWithSetting(catalog, oldPath)
+  if (!laterCatalog || value === null) return false
+  return (
+    getAtPath(minimiseOverrides(laterCatalog.defaults, setAtPath({}, oldPath, value)), oldPath) !== undefined
+  )
 }
 
 /** Checks whether the value still has the old type of its setting, while the chart expects another. */

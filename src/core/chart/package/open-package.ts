@@ -90,6 +90,9 @@ export async function openChartPackage(
     ...buildPackageCatalog(vclusterChart, { minor: packageId, kubernetesVersionSupport }),
     defaults: readValuesSection(defaultValues, sectionPath),
     userChart,
+    ...(builtIn &&
+      isLaterPatchOfSameMinor(builtIn.chartVersion, versionLabel) &&
+      versionLabel === vclusterChart.version && { builtIn }),
   }
   if (location && builtIn && isLaterThan(vclusterChart.version, builtIn))
     catalog = {

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { describeSettingOfLaterPatch } from '../../chart/catalog/later-patch.ts'
 import { kubernetesSchemaVersion } from '../../chart/facts/kubernetes-types.ts'
 import type { Path } from '../../text/json.ts'
 import { findLineIndex, indexTextPositions, type TextSpan } from '../../text/values/positions.ts'
@@ -133,6 +134,8 @@ function isFieldDefinedByKubernetes({ kubernetesType, typeTreeNode }: TypedSetti
 function describeUnknownSetting(chartData: EditorChartData, path: Path): readonly string[] {
   const lifetime = chartData.findLifetime(path)
   if (!lifetime) return []
+  const laterPatchMessage = describeSettingOfLaterPatch(chartData.catalog, path)
+  if (laterPatchMessage !== null) return [laterPatchMessage]
   return [
     t`Chart ${formatChartVersion(chartData.catalog.minor)} does not have this setting.`,
     formatSettingLifetime(lifetime),

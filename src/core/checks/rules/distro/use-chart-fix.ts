@@ -16,8 +16,8 @@ export const buildUseChartFix = (minor: string): Fix => ({
 export function reportSettingOfLaterPatch(context: RuleContext, path: Path): RawFinding | null {
   const message = describeSettingOfLaterPatch(context.catalog, path)
   if (message === null) return null
-  // An installed virtual cluster gets no fix, because it needs an upgrade plan.
-  if (isInstalled(context)) return { paths: [path], message }
+  // An installed virtual cluster gets no fix, because it needs an upgrade plan. Nor is a package replaced.
+  if (isInstalled(context) || context.catalog.userChart) return { paths: [path], message }
   const patch = { chart: chooseChartId(toMinor(context.catalog.chartVersion)), version: null }
   return { paths: [path], message, fix: { kind: 'confirm', title: t`Use the newest patch release`, patch } }
 }
