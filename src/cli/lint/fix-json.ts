@@ -1,5 +1,9 @@
 import {
   applyPatch,
+  diffValues,
+  getAtPath,
+  isPathPrefix,
+  memoizePerObject,
   isSameJson,
   type Fix,
   isObject,
@@ -71,6 +75,8 @@ export function toFixJson(
   if (!shouldIncludeValues) return summary
 
   const fixedValues = applyPatch(config, fix.patch).overrides
+  // A list can repeat a mistake in each item, and a search of the whole file for each would take seconds.
+  if (!context.includeText && editsListWithUnknownText(config.overrides, fixedValues, secrets)) return summary
   // Merging repeated keys brings back ignored values, whose secrets are not among the known ones.
   const printableValues = fix.patch.text === undefined ? fixedValues : redact(fixedValues).values
   const redactedValues = redactValues(printableValues, secrets)
@@ -96,6 +102,26 @@ export function toFixJson(
     redacted: true,
     ...buildEdits(redactedValues),
   }
+}
+
+const findUnknownTexts = memoizePerObject(
+  (values: JsonObject, secrets: KnownSecrets | undefined) =>
+    hideUnknownText(redactValues(values, secrets)).unknownTexts,
+)
+
+/** An edit has the whole list. If that keeps unknown text, neither the edits nor the file can be printed. */
+function editsListWithUnknownText(
+  before: JsonObject,
+  after: JsonObject,
+  secrets: KnownSecrets | undefined,
+): boolean {
+  return diffValues(before, after).some(
+    (change) =>
+      Array.isArray(change.before) &&
+      findUnknownTexts(before, secrets).some(
+        ({ path }) => isPathPrefix(change.path, path) && getAtPath(after, path) === getAtPath(before, path),
+      ),
+  )
 }
 
 /**

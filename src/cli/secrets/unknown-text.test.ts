@@ -79,6 +79,18 @@ test('a fix has its edits in place of a file with unknown text, and --fix keeps 
   expect(await run('lint typo.yaml --fix')).toMatch(/was kanari\n.*Kanari7xT2mWb/)
 })
 
+test('a fix that edits a list has no file if the list keeps unknown text, and has one if it loses it', async () => {
+  const findFix = async (env: string) => {
+    const values = `controlPlane: {statefulSet: {env: [${env}]}}`
+    const { out } = await tryRun(['lint', '-', '-o', 'json'], { '-': values })
+    return JSON.parse(out).find(({ path }: { path: string[] }) => path.includes('env')).fix
+  }
+  const kept = await findFix('{name: A, value: 1}, {name: HOOK, value: Kanari7xT2mWb}')
+  expect(kept).toEqual({ kind: 'safe', title: 'Add quotes' })
+  const lost = await findFix('{name: LOFT_LOG_FILE, value: /tmp/Kanari7xT2mWb}, {name: A, value: b}')
+  expect(lost.values).toContain('env:\n      - name: A\n')
+})
+
 test.each(['yaml', 'json'])('the trial as %s loses only detected secrets', async (format) => {
   const trial = await run(`render trial.yaml --trial -o ${format}`)
   expect(trial).not.toContain('Kanari')
