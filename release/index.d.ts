@@ -221,7 +221,8 @@ export interface Plan {
   readonly missing: readonly string[]
   /**
    * Facts about the running release that neither the texts nor the options give. For an unknown name or
-   * namespace, the commands contain the placeholder NAME or NAMESPACE.
+   * namespace, the commands contain the placeholder NAME or NAMESPACE. A version counts only with its patch
+   * number.
    */
   readonly assumed: readonly ('version' | 'name' | 'namespace')[]
   /**

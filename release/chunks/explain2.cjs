@@ -1,4 +1,4 @@
-"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./core-render.cjs"),t=require("./explain.cjs"),n=require("./cli-common.cjs");var r={chart:{type:`string`,argument:`VERSION`,help:`chart version of the settings`,default:e._t.chart},charts:n.u},i=n.n({usage:`Explains a rule or a setting, or finds the settings that answer a question.
+"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./core-import.cjs"),t=require("./explain.cjs"),n=require("./cli-common.cjs");var r={chart:{type:`string`,argument:`VERSION`,help:`chart version of the settings`,default:e.fi.chart},charts:n.u},i=n.n({usage:`Explains a rule or a setting, or finds the settings that answer a question.
 
 Usage: vcluster-wizard explain RULE | PATH | WORDS... [options]`,options:r,details:`Examples:
   vcluster-wizard explain etcd-replicas-even

@@ -1,1 +1,1 @@
-"use strict";const e=require("./core-import.cjs");function t(t,n){let r=e.Lt(new TextEncoder().encode(n));return r?{name:t,...r}:{name:t,text:``,encoding:null}}Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return t}});
+"use strict";const e=require("./core-import.cjs");function t(t,n){let r=e.It(new TextEncoder().encode(n));return r?{name:t,...r}:{name:t,text:``,encoding:null}}Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return t}});
