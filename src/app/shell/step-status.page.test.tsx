@@ -42,7 +42,9 @@ test.each(['at the field', 'in Install, after a reload'])('a suggested size is a
     trySaveTabState()
     page = await visitPage('install')
   }
-  await page.user.click(await main().findByRole('button', { name: 'Use 50Gi' }))
+  // Further down, Install soon shows a finding about the "50" in the file, whose fix has the same name.
+  const [suggestion] = await main().findAllByRole('button', { name: 'Use 50Gi' })
+  await page.user.click(suggestion)
   await waitFor(() => expect(page.values()).toContain('size: 50Gi'))
   expect(isCounted()).toBe(false)
 })
