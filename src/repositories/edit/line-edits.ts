@@ -54,7 +54,7 @@ export function createVersionEdit(cluster: TracedClusterWithFiles, version: stri
   if (!oldVersion) return null
   const { location, value: oldWord } = oldVersion
   const isRange = oldVersion === cluster.versionRange
-  const prefix = oldWord.startsWith('v') ? 'v' : ''
+  const prefix = /^[= v]*/.exec(oldWord)?.[0] ?? ''
   const newWord = isRange ? moveVersionRange(oldWord, version) : `${prefix}${version}`
   if (newWord === null) return null
   return replaceWord(cluster, { location, keyPattern: versionKeyPattern, oldWord, newWord })

@@ -203,8 +203,8 @@ export interface RepositoryGap {
   readonly expectedRepositoryUrl?: string | undefined
 }
 
-/** Matches an exact version, such as `0.34.1` or `v0.35.0-rc.1`. */
-const exactVersionPattern = /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/
+/** Matches an exact version, such as `0.34.1`, `=0.34.1` or `v0.35.0-rc.1`. */
+const exactVersionPattern = /^(?:= *)?v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/
 
 /**
  * Puts a version into the field `version` if it is exact, and else into `versionRange`. Helm accepts `0.34`
