@@ -240,9 +240,7 @@ async function convertToOverrides(
   const chartHints: ImportChartHints = {
     requestedMinor: resolveVersion(options.chart ?? '').id,
     minorInText: vcluster.chartVersion.supportedMinor ?? options.fallbackChart ?? null,
-    statedVersion:
-      parseExactChartVersion(vcluster.chartVersion.versionText) ??
-      parseExactChartVersion(options.version ?? null),
+    printedBy: parseExactChartVersion(vcluster.chartVersion.versionText) ?? options.printedBy ?? {},
     requestedLegacyDistro: options.distro,
     knownSettings,
   }

@@ -71,10 +71,11 @@ interface ImportContext {
 export async function buildImportedRelease(context: ImportContext): Promise<ImportedRelease> {
   const missingChartVersion = findMissingChartVersion(context.vcluster.chartVersion)
   const { gitChart } = context.vcluster.innerRelease.chart
+  const { versionOfDefaults } = context.overrides
   return {
     ok: true,
     ...(gitChart && { gitChart }),
-    ...(context.vcluster.innerRelease.includesChartDefaults && { includesChartDefaults: true }),
+    ...(versionOfDefaults && { versionOfDefaults }),
     ...buildKindAndTitle(context),
     values: context.overrides.values,
     valuesFileText: buildValuesFileText(context),

@@ -61,7 +61,14 @@ export async function importFilesAsRelease(
     })
   }
   const soleFile = importedFiles.length === 1 ? importedFiles[0] : undefined
-  if (!soleFile) return mergeFiles(importedFiles)
+  if (!soleFile) {
+    const merged = await mergeFiles(importedFiles)
+    // One file may name the release whose defaults another one has.
+    const printedBy =
+      merged.declaredChart && !merged.declaredChart.isFromHeader ? merged.exactChartVersion : null
+    const needsVersion = merged.versionOfDefaults !== undefined && typeof options.printedBy !== 'string'
+    return needsVersion && printedBy ? importFilesAsRelease(files, { ...options, printedBy }) : merged
+  }
   const release = soleFile.fileRelease
   if (!release.enclosingChart?.usesOnlyOwnValues) return release
   return { ...release, notes: [...release.notes, ...(await listIgnoredNullNotes(release))] }
@@ -108,6 +115,7 @@ async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelea
     wrapperKey: fileReleases.findLast(({ wrapperKey }) => wrapperKey)?.wrapperKey,
     enclosingChart: fileReleases[0]?.enclosingChart,
     ...selectChartVersion(fileReleases),
+    versionOfDefaults: fileReleases.findLast(({ versionOfDefaults }) => versionOfDefaults)?.versionOfDefaults,
     gitChart: fileReleases.findLast(({ gitChart }) => gitChart)?.gitChart,
     openChartVersion: fileReleases.findLast(({ openChartVersion }) => openChartVersion)?.openChartVersion,
     installsNewestChart: fileReleases.find((fileRelease) => fileRelease.installsNewestChart)

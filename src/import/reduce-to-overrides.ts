@@ -1,24 +1,21 @@
 import { t } from '../i18n/index.ts'
-import {
-  type Catalog,
-  chartMinorsNewestStableFirst,
-  listPatchCatalogs,
-} from '../core/chart/catalog/catalog.ts'
-import { loadCatalog, loadExactCatalog } from '../core/chart/catalog/load-catalog.ts'
+import { chartMinorsNewestStableFirst } from '../core/chart/catalog/catalog.ts'
 import type { KnownSettingsTree } from '../core/chart/catalog/lifetimes.ts'
 import { setOwnProperty, isObject, type Json, type JsonObject } from '../core/text/json.ts'
 import { minimiseOverrides } from '../core/text/values/coalesce.ts'
-import { diffValues, getAtPath, type PathChange } from '../core/text/values/tree.ts'
+import { diffValues, getAtPath } from '../core/text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
+import { findPrintingRelease } from './versions/printing-release.ts'
 import { listCompatibleMinors, findBestMatchingChart } from './versions/minors.ts'
 import {
   type ImportedRelease,
   type ImportNote,
+  type ReleaseRange,
   createCautionNote,
   createMissingValuesNote,
 } from './result.ts'
 import { formatChartChoice } from '../core/chart/releases/resolve-version.ts'
-import { formatChartVersion, toMinor } from '../core/text/formats/minor.ts'
+import { formatChartVersion } from '../core/text/formats/minor.ts'
 import type { LegacyDistro } from '../core/chart/legacy/row.ts'
 
 // Reduces imported values to overrides (the values that differ from the chart defaults) and picks the chart
@@ -31,8 +28,8 @@ export interface ImportChartHints {
   readonly requestedMinor: string | null
   /** The minor version that the imported text names, if we support it. */
   readonly minorInText: string | null
-  /** The exact version that the imported text names, or else the caller. */
-  readonly statedVersion: string | null
+  /** The exact version that the imported text names, or else what the caller knows. */
+  readonly printedBy: string | ReleaseRange
   /** The distribution that the caller names. Only the conversion of values before 0.20 uses it. */
   readonly requestedLegacyDistro: LegacyDistro | undefined
   /** All settings, each with the chart versions that have it. */
@@ -42,13 +39,14 @@ export interface ImportChartHints {
 /** Overrides in the format since chart 0.20, with the minor version that they are meant for. */
 export type ImportedOverrides = Pick<
   ImportedRelease,
-  'ok' | 'values' | 'targetMinor' | 'convertedFromDistro' | 'notes'
+  'ok' | 'values' | 'targetMinor' | 'convertedFromDistro' | 'notes' | 'versionOfDefaults'
 >
 
 interface Reduction {
   readonly overrides: JsonObject
   /** The minor version whose defaults the overrides are relative to. */
   readonly minor: string
+  readonly versionOfDefaults: string | undefined
   readonly notes: readonly ImportNote[]
 }
 
@@ -73,22 +71,28 @@ export async function reduceReleaseToOverrides(
   }
   const isCutOff = requiredSectionPaths.some((path) => getAtPath(values, path) === undefined)
   const reduceValues = isCutOff ? reduceCutOffValues : reduceCompleteValues
-  const { overrides, minor, notes } = await reduceValues(values, hints)
+  const { overrides, minor, versionOfDefaults, notes } = await reduceValues(values, hints)
   const targetMinor = hints.requestedMinor ?? minor
-  return { ok: true, values: overrides, targetMinor, convertedFromDistro: null, notes }
+  return { ok: true, values: overrides, targetMinor, versionOfDefaults, convertedFromDistro: null, notes }
 }
 
 /**
  * Removes the defaults from values that were not copied completely. The missing settings keep their defaults.
  */
 async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): Promise<Reduction> {
-  const minor = hints.minorInText ?? (await findBestMatchingChart(values, hints.knownSettings))
-  const catalog = await findClosestCatalog([minor], hints, (defaults) =>
+  const likelyMinor = hints.minorInText ?? (await findBestMatchingChart(values, hints.knownSettings))
+  const catalog = await findPrintingRelease([likelyMinor], hints, (defaults) =>
     diffValues(defaults, values).filter(({ after }) => after !== undefined),
   )
+  const minor = catalog?.minor ?? likelyMinor
   const overrides = minimiseOverrides(catalog?.defaults ?? {}, values)
   const message = t`These values are incomplete: a part was cut off. The defaults of chart ${formatChartVersion(minor)} are used for it.`
-  return { overrides, minor, notes: [createMissingValuesNote(message)] }
+  return {
+    overrides,
+    minor,
+    versionOfDefaults: catalog?.chartVersion,
+    notes: [createMissingValuesNote(message)],
+  }
 }
 
 /**
@@ -96,7 +100,7 @@ async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): 
  * similar defaults is assumed.
  */
 async function reduceCompleteValues(allValues: JsonObject, hints: ImportChartHints): Promise<Reduction> {
-  const catalog = await findClosestCatalog(await listPossibleMinors(allValues, hints), hints, (defaults) =>
+  const catalog = await findPrintingRelease(await listPossibleMinors(allValues, hints), hints, (defaults) =>
     diffValues(defaults, allValues),
   )
   const minor = catalog?.minor ?? chartMinorsNewestStableFirst[0] ?? ''
@@ -108,7 +112,7 @@ async function reduceCompleteValues(allValues: JsonObject, hints: ImportChartHin
     hints.minorInText === null
       ? t`These values include the defaults. They are closest to the defaults of chart ${version}, so only the differences from them are kept.`
       : t`These values include the defaults. Only the differences from the defaults of chart ${version} are kept.`
-  return { overrides, minor, notes: [createCautionNote(message)] }
+  return { overrides, minor, versionOfDefaults: catalog?.chartVersion, notes: [createCautionNote(message)] }
 }
 
 /** Lists the minor versions that the values may come from, newest first and release candidates last. */
@@ -120,33 +124,6 @@ async function listPossibleMinors(values: JsonObject, hints: ImportChartHints): 
     ...new Set([...chartMinorsNewestStableFirst, await findBestMatchingChart(values, hints.knownSettings)]),
   ]
 }
-
-/**
- * Finds the release that printed the values. The defaults of another patch release would pin its images, or
- * drop the user's. Unless its keys contradict the stated release, that is it. Otherwise, the defaults that
- * differ least decide: in a tie, the first of `minors`, and its newest release.
- */
-async function findClosestCatalog(
-  minors: readonly string[],
-  { statedVersion }: ImportChartHints,
-  listDifferences: (defaults: JsonObject) => readonly PathChange[],
-): Promise<Catalog | null> {
-  const catalogs = (await Promise.all(minors.map(loadCatalog))).filter((catalog) => catalog !== null)
-  const [closest] = catalogs
-    .flatMap(listPatchCatalogs)
-    .map((catalog) => ({ catalog, differences: listDifferences(catalog.defaults) }))
-    .toSorted((a, b) => a.differences.length - b.differences.length)
-  if (!closest) return null
-  const statedMinor = minors.find((minor) => toMinor(minor) === toMinor(statedVersion ?? ''))
-  const stated = statedMinor && (await loadExactCatalog(statedMinor, statedVersion))
-  if (!stated) return closest.catalog
-  const isContradicted =
-    countOneSidedKeys(listDifferences(stated.defaults)) > countOneSidedKeys(closest.differences)
-  return isContradicted ? closest.catalog : stated
-}
-
-const countOneSidedKeys = (differences: readonly PathChange[]): number =>
-  differences.filter(({ before, after }) => before === undefined || after === undefined).length
 
 /**
  * Adds a null for each default that the full values lack, because that is how an override removes a default.

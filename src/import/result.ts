@@ -246,8 +246,8 @@ export interface ImportedRelease {
   readonly valuesOrigin: TextOrigin | null
   /** Whether the imported text as a whole is a values file, so that Helm can be given it as it is. */
   readonly isValuesFile: boolean
-  /** The text had the defaults too, so `values` depend on the patch release. */
-  readonly includesChartDefaults?: true
+  /** If the text had the defaults too: the release, such as `0.36.1`, whose defaults were removed. */
+  readonly versionOfDefaults?: string | undefined
   /** The defects that keep Helm from reading a values file. They are repaired in `valuesFileText`. */
   readonly syntaxDefects: readonly (PasteProblem & Pick<ImportNote, 'file'>)[]
   readonly notes: readonly ImportNote[]
@@ -311,8 +311,8 @@ export interface ImportOptions {
   readonly fallbackChart?: string | null
   /** The chart minor version to import for (`0.36`). */
   readonly chart?: string | undefined
-  /** The release, such as `0.36.1`, that printed values with their defaults, if the text does not name it. */
-  readonly version?: string | undefined
+  /** The release that printed values with their defaults, or those that may have, if the text names none. */
+  readonly printedBy?: string | ReleaseRange | undefined
   /** The distribution of a values file before 0.20, if its keys do not identify it. */
   readonly distro?: LegacyDistro | undefined
   /** The release to import, if the text installs several: one of the failure's `options`. */
@@ -338,4 +338,10 @@ export interface ImportOptions {
   readonly path?: string | undefined
   /** Objects of other files, from which the text may take values. */
   readonly objectsFromOtherFiles?: readonly JsonObject[]
+}
+
+/** Both ends are included, and each may be a minor version. */
+export interface ReleaseRange {
+  readonly earliest?: string | undefined
+  readonly latest?: string | undefined
 }

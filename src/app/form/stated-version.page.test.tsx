@@ -51,6 +51,20 @@ test('complete values keep the images that the entered release does not have by 
   )
 })
 
+test('complete values of an earlier patch release are not opened as those of the newest', async () => {
+  const { defaults } = (await loadExactCatalog('0.36', '0.36.3')) ?? { defaults: {} }
+  const { user, config } = await paste(`COMPUTED VALUES:\n${dumpYaml(defaults)}`)
+  const field = await screen.findByRole('textbox', { name: 'Running version' })
+  await user.type(field, '0.36{Enter}')
+  await screen.findByText(/^Add the patch number/)
+  expect(config().cluster.previous).toBeNull()
+  await user.type(field, '.3')
+  await waitFor(() => expect(screen.getByRole('button', { name: 'Open' })).toHaveProperty('disabled', false))
+  await user.click(screen.getByRole('button', { name: 'Open' }))
+  await waitFor(() => expect(config().cluster.previous).toMatchObject({ version: '0.36.3' }))
+  expect(config().overrides).toEqual({})
+})
+
 test('a link to a package that this site lacks keeps its patch release', async () => {
   const linked = { ...defaultConfig, chart: '0.38.0@0123456789abcdef' }
   const { config } = await visitPage(encodeLink(linked, defaultConfig).fragment)

@@ -14,7 +14,11 @@ import {
 } from '../import/import-session.ts'
 import type { ParsedImport, EnteredReleaseDetails } from '../import/open-release.ts'
 import { messages } from './messages.ts'
-import { listOfferedChartIds, resolveVersion } from '../../core/chart/releases/resolve-version.ts'
+import {
+  getVersionOfChart,
+  listOfferedChartIds,
+  resolveVersion,
+} from '../../core/chart/releases/resolve-version.ts'
 import { useRecovery } from '../base/routing/recovery.ts'
 
 // Holds and validates the fields of the form that asks for what an imported text does not say about its
@@ -124,7 +128,7 @@ function readEarlierAnswers(imported: ImportedRelease): Partial<typeof emptyFiel
  */
 function useReparseForVersion(parsedImport: ParsedImport, entered: EnteredVersion | null): boolean {
   const chartMinor = entered?.chartMinor ?? parsedImport.chartMinor
-  const version = parsedImport.imported.includesChartDefaults ? entered?.exactChartVersion : undefined
+  const version = parsedImport.imported.versionOfDefaults ? entered?.exactChartVersion : undefined
   const isParsed = chartMinor === parsedImport.chartMinor && version === parsedImport.version
   useEffect(() => {
     if (!isParsed) reparseImport({ chartMinor, version })
@@ -167,12 +171,21 @@ function findImportedCommentVersion({ declaredChart, exactChartVersion }: Import
 function createFormSchema(imported: ImportedRelease) {
   const isVersionKnown = hasReliableVersion(imported)
   const isAcceptedVersion = (text: string): boolean => isVersionKnown || parseChartVersion(text) !== null
+  // A minor version alone means its newest patch release, so the values must be relative to that.
+  const isPreciseEnough = (text: string): boolean => {
+    const entered = isVersionKnown ? null : parseChartVersion(text)
+    if (!entered || entered.exactChartVersion || !imported.versionOfDefaults) return true
+    return imported.versionOfDefaults === getVersionOfChart(entered.chartMinor)
+  }
   const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
   const newestMinor = resolveVersion(listOfferedChartIds()[0] ?? '').minor
   return z.object({
     version: z
       .string()
-      .check(z.refine(isAcceptedVersion, messages.invalidVersionError(oldestMinor, newestMinor))),
+      .check(
+        z.refine(isAcceptedVersion, messages.invalidVersionError(oldestMinor, newestMinor)),
+        z.refine(isPreciseEnough, messages.missingPatchError()),
+      ),
     name: optionalNameSchema,
     namespace: optionalNameSchema,
     tool: z.string(),

@@ -1,6 +1,7 @@
 import { toMinor, chartMinorsNewestStableFirst, type LoadedChart } from '../../core/index.ts'
 import type { OpenedChartPackage } from '../../core/chart/package/open-package.ts'
 import { resolveVersion } from '../../core/chart/releases/resolve-version.ts'
+import type { ImportOptions } from '../../import/index.ts'
 import { type ReadingIo } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 import { loadChartVersionOrThrow } from './built-in-charts.ts'
@@ -64,10 +65,15 @@ async function openUserChart(
 }
 
 /**
- * Returns the ID of the chart by which the import judges values. The import cannot load the user's own chart,
+ * Returns the options with which the import judges values for a chart. It cannot load the user's own chart,
  * so that gets the built-in chart of its minor version, or else the newest stable one.
  */
-export function chooseImportTarget({ catalog }: LoadedChart): string | undefined {
-  if (!catalog.userChart) return catalog.minor
-  return resolveVersion(toMinor(catalog.minor), []).id ?? chartMinorsNewestStableFirst[0]
+export function chooseImportTarget({ catalog }: LoadedChart): Pick<ImportOptions, 'chart' | 'printedBy'> {
+  // Values are often printed before an upgrade.
+  const printedBy = { latest: catalog.chartVersion }
+  if (!catalog.userChart) return { chart: catalog.minor, printedBy }
+  return {
+    chart: resolveVersion(toMinor(catalog.minor), []).id ?? chartMinorsNewestStableFirst[0],
+    printedBy,
+  }
 }

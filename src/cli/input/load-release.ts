@@ -29,7 +29,7 @@ import { importValues } from './import-values.ts'
 import { printRemarks } from './print-remarks.ts'
 import type { HelmSetOptionValues } from './set-values.ts'
 import { readPathOrText } from './read-input.ts'
-import { stripVersionPrefix, loadChartVersionOrThrow, warnIfVersionUnverified } from './built-in-charts.ts'
+import { loadChartVersionOrThrow, warnIfVersionUnverified } from './built-in-charts.ts'
 
 // Turns the files and options of a command into one release: its values, its chart, and its name and
 // namespace.
@@ -184,8 +184,7 @@ function isChartKnown({
 function buildImportOptions(input: ReleaseInput, requestedChart: LoadedChart | undefined): ImportOptions {
   return {
     release: input.release ?? input.name,
-    chart: requestedChart ? chooseImportTarget(requestedChart) : undefined,
-    version: stripVersionPrefix(input.chart ?? ''),
+    ...(requestedChart && chooseImportTarget(requestedChart)),
     shouldReadLikeHelm: true,
     objectsFromOtherFiles: (input.valuesSources ?? []).map(({ object }) => object),
   }

@@ -168,7 +168,7 @@ async function importValues(
   const release = { ...request.release, name: requestedName ?? defaultRelease.name }
   const fileResult = await importFileText(request.values, {
     release: release.name,
-    chart: chooseImportTarget(chart),
+    ...chooseImportTarget(chart),
     shouldReadLikeHelm: true,
   })
   const importResult = fileResult.ok ? dropMissingChartVersion(fileResult) : fileResult
