@@ -1,7 +1,7 @@
 import { type Catalog, listPatchCatalogs } from '../../core/chart/catalog/catalog.ts'
 import { loadCatalog, loadExactCatalog } from '../../core/chart/catalog/load-catalog.ts'
 import { resolveVersion } from '../../core/chart/releases/resolve-version.ts'
-import { compareMinors, isLaterPatchOfSameMinor, toMinor } from '../../core/text/formats/minor.ts'
+import { isLaterRelease, toMinor } from '../../core/text/formats/minor.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import type { PathChange } from '../../core/text/values/tree.ts'
 import type { ReleaseRange } from '../result.ts'
@@ -55,6 +55,3 @@ export async function findPrintingRelease(
   const isStated = latest?.chartVersion === printedBy && toMinor(best.catalog.minor) === toMinor(latest.minor)
   return isStated ? latest : best.catalog
 }
-
-const isLaterRelease = (version: string, other: string): boolean =>
-  compareMinors(version, other) > 0 || isLaterPatchOfSameMinor(version, other)

@@ -15,8 +15,8 @@ import type { LoadedChart } from '../render-config.ts'
 import {
   isMinorAtLeast,
   parseMinorNumber,
-  compareMinors,
   isLaterPatchOfSameMinor,
+  isLaterRelease,
   toMinor,
 } from '../../text/formats/minor.ts'
 import { decodeBase64, encodeUtf8 } from '../../text/go/encodings.ts'
@@ -94,7 +94,7 @@ export async function openChartPackage(
       isLaterPatchOfSameMinor(builtIn.chartVersion, versionLabel) &&
       versionLabel === vclusterChart.version && { builtIn }),
   }
-  if (location && builtIn && isLaterThan(vclusterChart.version, builtIn))
+  if (location && builtIn && isLaterRelease(vclusterChart.version, builtIn.chartVersion))
     catalog = {
       ...catalog,
       missingPaths: listMissingPaths(builtIn, { ...catalog, defaults: vclusterChart.values }),
@@ -153,10 +153,6 @@ function listKubernetesImages(
   )
   if (toMinor(tag) === '') return images
   return { ...images, k8s: { [toMinor(tag)]: `${registry}/${repository}:${tag}`, ...images['k8s'] } }
-}
-
-function isLaterThan(version: string, { chartVersion }: Catalog): boolean {
-  return compareMinors(toMinor(version), chartVersion) > 0 || isLaterPatchOfSameMinor(version, chartVersion)
 }
 
 const digestLength = 16

@@ -57,3 +57,7 @@ export function isLaterPatchOfSameMinor(version: string, baseVersion: string): b
   if (parseMinorNumber(version) !== parseMinorNumber(baseVersion)) return false
   return (parsePatchNumber(version) ?? 0) > (parsePatchNumber(baseVersion) ?? 0)
 }
+
+/** Both `0.36.4` and `0.37.0` are later than `0.36.1`. A minor version counts as its first release. */
+export const isLaterRelease = (version: string, baseVersion: string): boolean =>
+  compareMinors(toMinor(version), baseVersion) > 0 || isLaterPatchOfSameMinor(version, baseVersion)
