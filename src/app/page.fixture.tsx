@@ -85,8 +85,11 @@ async function show(
     config: () => getWizardState().config,
     values: () => getWizardState().view.valuesYaml,
     step: async (title) => {
-      const steps = screen.getByRole('navigation', { name: 'Steps' })
-      await user.click(within(steps).getByRole('link', { name: title }))
+      const steps = await screen.findByRole('navigation', { name: 'Steps' })
+      const link = within(steps).getByRole('link', { name: title })
+      await user.click(link)
+      // `hashchange` comes in a later task. Until then, a query would find the controls of the old step.
+      await waitFor(() => expect(link.hasAttribute('aria-current')).toBe(true))
     },
   }
 }
