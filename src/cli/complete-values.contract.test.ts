@@ -16,8 +16,11 @@ const newImages = ['v1.36.6', '3.6.16-0']
 
 type Dump = [version: string, ownImages?: string[]]
 
-async function dump(version: string, [kubernetes, etcd]: string[] = []) {
-  const defaults = (await loadExactCatalog(version.slice(0, 4), version))?.defaults ?? {}
+const deployedEtcd = { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } }
+
+async function dump(version: string, [kubernetes, etcd]: string[] = [], others = {}) {
+  const catalog = await loadExactCatalog(version.slice(0, 4), version)
+  const defaults = computeEffectiveValues(catalog?.defaults ?? {}, others)
   const controlPlane = {
     ...(etcd && { backingStore: { etcd: { deploy: { statefulSet: { image: { tag: etcd } } } } } }),
     ...(kubernetes && { distro: { k8s: { image: { tag: kubernetes } } } }),
@@ -43,6 +46,9 @@ test.each([
   ['0.35.3', ['v1.36.6'], '0.35.3'],
   ['0.35.3', newImages, '0.35.3'],
   ['0.35.5', ['v1.36.0'], '0.35.5'],
+  ['0.35.3', ['v1.36.6'], '0.35.5'],
+  ['0.35.3', ['v1.36.6'], '0.38.1'],
+  ['0.35.5', ['v1.36.0'], '0.38.1'],
 ])('values of %s with the own images %j keep only those for %s', async (version, own, target) => {
   const result = await run(`convert a --chart ${target}`, { a: await dump(version, own) })
   expect(result.code).toBe(0)
@@ -50,10 +56,22 @@ test.each([
   expect(result.out).not.toContain('null')
 })
 
-test('values that are cut off lose the defaults of the release that they are for', async () => {
-  const text = await dump('0.35.3')
-  const result = await run('convert a --chart 0.35.3', { a: text.slice(0, text.search(/^  coredns:/m)) })
-  expect(result.err).toContain('The defaults of chart 0.35 are used')
+test.each([
+  ['0.35.3', ['v1.36.6'], '0.38.1'],
+  ['0.35.5', ['v1.36.0'], '0.38.1'],
+  ['0.35.5', ['', '3.6.8-0'], '0.35.5'],
+])('with deployed etcd, values of %s keep the one image of %j for %s', async (version, own, target) => {
+  const result = await run(`convert a --chart ${target}`, { a: await dump(version, own, deployedEtcd) })
+  expect(listTags(result)).toEqual(own.filter(Boolean))
+})
+
+test.each([
+  ['0.35.3', '0.35.3'],
+  ['0.37.3', '0.37.9'],
+])('values of %s that are cut off lose its defaults for %s', async (version, target) => {
+  const text = await dump(version)
+  const result = await run(`convert a --chart ${target}`, { a: text.slice(0, text.search(/^sync:/m)) })
+  expect(result.err).toContain(`The defaults of chart ${version.slice(0, 4)} are used`)
   expect(listTags(result)).toEqual([])
 })
 
@@ -83,7 +101,11 @@ test.each<[Dump, Dump, string, string[]]>([
   [['0.35.5', oldImages], ['0.35.5', oldImages], '--from-chart 0.35.5 --chart 0.36.4', oldImages],
   [['0.37.3'], ['0.37.6', ['v1.36.0']], '--from-chart 0.37.3 --chart 0.37.6', ['v1.36.0']],
   [['0.35.3', newImages], ['0.35.3', newImages], '--from-chart 0.35.3 --chart 0.36.1', newImages],
-  [['0.37.3'], ['0.37.6'], '--from-chart 0.37.3 --chart 0.38.1', []],
+  [['0.35.3'], ['0.35.5'], '--from-chart 0.35.3 --chart 0.35.5', []],
+  [['0.37.3'], ['0.37.7'], '--from-chart 0.37.3 --chart 0.37.9', []],
+  // These edits look like the defaults of a release on the way.
+  [['0.35.3'], ['0.35.3', newImages], '--from-chart 0.35.3 --chart 0.36.1', newImages],
+  [['0.37.3'], ['0.37.3', ['v1.36.5']], '--from-chart 0.37.3 --chart 0.37.6', ['v1.36.5']],
 ])('a plan from %j to %j with %s', async (from, to, options, tags) => {
   const files = { a: await dump(...from), b: await dump(...to) }
   const result = await run(`plan --from a --to b ${options} --only-values ${options.slice(-6, -2)}`, files)
@@ -98,6 +120,8 @@ test.each<[Dump, Dump | string, string, string, string | undefined]>([
   [['0.35.3', newImages], flux('0.35.3'), ' --config team', '0.35.3', 'v1.36.6 -> v1.36.0'],
   [['0.35.3', newImages], '{}', ' --from flux', '0.35.3', 'v1.36.6 -> v1.36.0'],
   [['0.37.8'], '{}', ' --from-chart 0.37.9', '0.37.9', 'v1.36.6 -> v1.36.8'],
+  [['0.37.7'], '{}', ' --from-chart 0.37.9', '0.37.9', 'v1.36.6 -> v1.36.8'],
+  [['0.35.3'], ['0.35.3'], ' --from-chart 0.35', '0.35.4', undefined],
   [['0.35.3'], flux('0.35.3'), '', '0.35.3', undefined],
   [['0.38.0', oldImages], '{}', '', '0.38.0', 'v1.36.0 -> v1.36.6'],
   [['0.35.4'], '{}', ' --from-chart 0.35', '0.35.4', undefined],
@@ -112,4 +136,15 @@ test.each<[Dump, Dump | string, string, string, string | undefined]>([
   const { out } = await run(`plan --from a --to b${options}`, files)
   expect(out).toContain(`, on ${version}:`)
   expect(/k8s\.image\.tag: (.*)/.exec(out)?.[1]).toBe(change)
+})
+
+test.each([
+  ['--from-chart 0.38.0', 1],
+  ['--from-chart 0.38.0 --chart 0.38.1', 0],
+  ['--from-chart 0.38.0 --chart 0.38', 0],
+])('new values with the keys of 0.38.1 need that release: %s', async (options, code) => {
+  const files = { a: await dump('0.38.0'), b: await dump('0.38.1') }
+  const result = await run(`plan --from a --to b ${options}`, files)
+  expect(result.code).toBe(code)
+  expect(result.out.includes('autoscaling')).toBe(code === 1)
 })

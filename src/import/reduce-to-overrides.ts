@@ -81,7 +81,9 @@ export async function reduceReleaseToOverrides(
  */
 async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): Promise<Reduction> {
   const likelyMinor = hints.minorInText ?? (await findBestMatchingChart(values, hints.knownSettings))
-  const catalog = await findPrintingRelease([likelyMinor], hints, (defaults) =>
+  // Too few keys are left to search all versions, in which a pinned image may be a default.
+  const minors = new Set([likelyMinor, hints.minorInText ?? hints.requestedMinor ?? likelyMinor])
+  const catalog = await findPrintingRelease(values, [...minors], hints, (defaults) =>
     diffValues(defaults, values).filter(({ after }) => after !== undefined),
   )
   const minor = catalog?.minor ?? likelyMinor
@@ -100,7 +102,8 @@ async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): 
  * similar defaults is assumed.
  */
 async function reduceCompleteValues(allValues: JsonObject, hints: ImportChartHints): Promise<Reduction> {
-  const catalog = await findPrintingRelease(await listPossibleMinors(allValues, hints), hints, (defaults) =>
+  const minors = await listPossibleMinors(allValues, hints)
+  const catalog = await findPrintingRelease(allValues, minors, hints, (defaults) =>
     diffValues(defaults, allValues),
   )
   const minor = catalog?.minor ?? chartMinorsNewestStableFirst[0] ?? ''

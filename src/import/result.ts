@@ -340,7 +340,7 @@ export interface ImportOptions {
   readonly objectsFromOtherFiles?: readonly JsonObject[]
 }
 
-/** Both ends are included, and each may be a minor version. */
+/** Each end may be a minor version. If both are given, they are likelier than the releases between them. */
 export interface ReleaseRange {
   readonly earliest?: string | undefined
   readonly latest?: string | undefined

@@ -1,4 +1,4 @@
-import { diffValues, toMinor } from '../../core/index.ts'
+import { diffValues, isLaterRelease, toMinor } from '../../core/index.ts'
 import { type ImportedRelease, importFilesAsRelease, type ImportOptions } from '../../import/index.ts'
 import type { FileWithChart } from '../input/enclosing-chart.ts'
 
@@ -27,7 +27,11 @@ export async function reduceNewSide(
 ): Promise<ImportedRelease> {
   const earliest = runningSide.versionOfDefaults ?? runningVersion
   const asCopy = await importAgain(files, newSide, earliest)
-  const asLater = await importAgain(files, newSide, { earliest, latest: newVersion ?? earliest })
+  const latest = newVersion ?? earliest
+  const asLater = await importAgain(files, newSide, { earliest, latest })
+  // Helm rejects the keys of a release after the new one, so they must not vanish as its defaults.
+  const version = asLater.versionOfDefaults
+  if (version && latest && toMinor(version) !== latest && isLaterRelease(version, latest)) return asCopy
   const countChanges = ({ values }: ImportedRelease): number => diffValues(runningSide.values, values).length
   return countChanges(asCopy) < countChanges(asLater) ? asCopy : asLater
 }
