@@ -65,14 +65,17 @@ test.each([
   expect(listTags(result)).toEqual(own.filter(Boolean))
 })
 
-test.each([
-  ['0.35.3', '0.35.3'],
-  ['0.37.3', '0.37.9'],
-])('values of %s that are cut off lose its defaults for %s', async (version, target) => {
-  const text = await dump(version)
-  const result = await run(`convert a --chart ${target}`, { a: text.slice(0, text.search(/^sync:/m)) })
-  expect(result.err).toContain(`The defaults of chart ${version.slice(0, 4)} are used`)
+test('values that are cut off lose the defaults of the release that they are for', async () => {
+  const text = await dump('0.35.3')
+  const result = await run('convert a --chart 0.35.3', { a: text.slice(0, text.search(/^  coredns:/m)) })
+  expect(result.err).toContain('The defaults of chart 0.35 are used')
   expect(listTags(result)).toEqual([])
+})
+
+test('values that are cut off keep an image that an earlier patch release of the target had', async () => {
+  const text = await dump('0.34.2', ['v1.36.0'])
+  const result = await run('convert a --chart 0.36.4', { a: text.slice(0, text.search(/^  ingress:/m)) })
+  expect(listTags(result)).toContain('v1.36.0')
 })
 
 test('values of a release from --charts lose the defaults of its package', async () => {
@@ -147,4 +150,11 @@ test.each([
   const result = await run(`plan --from a --to b ${options}`, files)
   expect(result.code).toBe(code)
   expect(result.out.includes('autoscaling')).toBe(code === 1)
+})
+
+test('a key that a later release has dropped is not removed from the running one', async () => {
+  const files = { a: await dump('0.21.1', [], deployedEtcd), b: await dump('0.21.6', [], deployedEtcd) }
+  const { out } = await run('plan --from a --to b --from-chart 0.21.1 --only-values 0.21', files)
+  expect(out).toContain('enabled: true')
+  expect(out).not.toContain('null')
 })

@@ -81,9 +81,8 @@ export async function reduceReleaseToOverrides(
  */
 async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): Promise<Reduction> {
   const likelyMinor = hints.minorInText ?? (await findBestMatchingChart(values, hints.knownSettings))
-  // Too few keys are left to search all versions, in which a pinned image may be a default.
-  const minors = new Set([likelyMinor, hints.minorInText ?? hints.requestedMinor ?? likelyMinor])
-  const catalog = await findPrintingRelease(values, [...minors], hints, (defaults) =>
+  // Too few keys are left to search other versions, in which a pinned image may be a default.
+  const catalog = await findPrintingRelease(values, [likelyMinor], hints, (defaults) =>
     diffValues(defaults, values).filter(({ after }) => after !== undefined),
   )
   const minor = catalog?.minor ?? likelyMinor

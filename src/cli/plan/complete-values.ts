@@ -1,5 +1,6 @@
 import { diffValues, isLaterRelease, toMinor } from '../../core/index.ts'
 import { type ImportedRelease, importFilesAsRelease, type ImportOptions } from '../../import/index.ts'
+import { loadChartVersion } from '../input/built-in-charts.ts'
 import type { FileWithChart } from '../input/enclosing-chart.ts'
 
 // A side of a plan may include the chart's defaults. Those of the wrong patch release would hide a change of
@@ -29,11 +30,18 @@ export async function reduceNewSide(
   const asCopy = await importAgain(files, newSide, earliest)
   const latest = newVersion ?? earliest
   const asLater = await importAgain(files, newSide, { earliest, latest })
-  // Helm rejects the keys of a release after the new one, so they must not vanish as its defaults.
-  const version = asLater.versionOfDefaults
-  if (version && latest && toMinor(version) !== latest && isLaterRelease(version, latest)) return asCopy
+  // Helm rejects such keys, so they must not vanish as defaults.
+  if (await addsKeysAfter(asLater.versionOfDefaults, latest)) return asCopy
   const countChanges = ({ values }: ImportedRelease): number => diffValues(runningSide.values, values).length
   return countChanges(asCopy) < countChanges(asLater) ? asCopy : asLater
+}
+
+/** Checks whether a release is later than the target, and has defaults for keys that the target lacks. */
+async function addsKeysAfter(version: string | undefined, target: string | undefined): Promise<boolean> {
+  if (!version || !target || !isLaterRelease(version, target)) return false
+  const [before, after] = await Promise.all([loadChartVersion(target), loadChartVersion(version)])
+  if (!before || !after) return false
+  return diffValues(before.catalog.defaults, after.catalog.defaults).some((key) => key.before === undefined)
 }
 
 /** Completes a minor version with the patch release whose defaults the import has removed from the values. */
