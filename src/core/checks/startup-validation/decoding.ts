@@ -51,6 +51,7 @@ const strictSettings: readonly StrictSetting[] = [
     lastChartMinor: 23,
     checkValue: checkDuration,
   },
+  { pathPattern: 'controlPlane.backingStore.etcd.embedded.defragTimeout', checkValue: checkDuration },
   { pathPattern: 'external.*', lastChartMinor: 31, checkValue: checkMap },
   { pathPattern: 'controlPlane.statefulSet.highAvailability.replicas', checkValue: checkInt32 },
   ...webhookPathPatterns.flatMap((webhookPath): StrictSetting[] => [

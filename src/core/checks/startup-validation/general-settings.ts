@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
+import { parseDuration } from '../../text/formats/duration.ts'
 import { isToleration } from './grammars.ts'
 import {
   isSectionEnabled,
@@ -19,13 +20,11 @@ import { notAllowedValueMessage, invalidFormatMessage } from './wording.ts'
 // The chart versions to which some checks are limited, as numbers: 21 for 0.21.
 const firstMinorLimitingSqliteReplicas = 21
 const firstMinorCheckingPriorityClasses = 21
-const firstMinorPairingSnapshotSyncs = 21
 const lastMinorWithK0s = 25
 const firstMinorWithHybridAndK8sScheduler = 26
 const firstMinorCheckingDisruptionBudget = 31
 const lastMinorWithSeveralDistros = 32
 const firstMinorWithReferenceGrants = 35
-const lastMinorPairingSnapshotSyncs = 35
 
 const storePath = 'controlPlane.backingStore'
 const podSecurityStandards = ['privileged', 'baseline', 'restricted']
@@ -49,15 +48,27 @@ export function* checkSettingCombinations({ values, chartMinor }: StartupInput):
   if (chartMinor >= firstMinorCheckingDisruptionBudget) yield* checkDisruptionBudgetHasOneLimit(values)
 }
 
-/** Checks syncs that work in one direction only, or only together. */
+/** Checks syncs that work in one direction only. */
 export function* checkSyncDirections({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
   yield* checkSyncHasOneDirection(values, 'storageClasses')
   if (chartMinor >= firstMinorCheckingPriorityClasses) {
     yield* checkSyncHasOneDirection(values, 'priorityClasses')
   }
-  const mustPairSnapshotSyncs =
-    chartMinor >= firstMinorPairingSnapshotSyncs && chartMinor <= lastMinorPairingSnapshotSyncs
-  if (mustPairSnapshotSyncs) yield* checkSnapshotSyncsArePaired(values)
+}
+
+/**
+ * Embedded etcd is closed source, so this follows its manual. Source: loft-sh/vcluster-docs
+ * configure/control-plane/components/backing-store/etcd/embedded.mdx.
+ */
+export function* checkDefragTimeoutSign({ values }: StartupInput): Generator<StartupRejection> {
+  if (!isSectionEnabled(values, `${storePath}.etcd.embedded`)) return
+  const timeoutPath = `${storePath}.etcd.embedded.defragTimeout`
+  const timeout = parseDuration(readScalarAtDottedPath(values, timeoutPath))
+  if (!timeout.ok || timeout.value >= 0) return
+  yield {
+    path: splitDottedPath(timeoutPath),
+    message: t`defragTimeout cannot be negative: use a duration such as 5m, or 0s to skip the defragmentation.`,
+  }
 }
 
 function* checkEnum(
@@ -167,19 +178,5 @@ function* checkSyncHasOneDirection(values: JsonObject, kind: string): Generator<
       path: splitDottedPath(fromHostSwitchPath),
       message: t`${kind} can be synced in one direction only: disable one of them.`,
     }
-  }
-}
-
-function* checkSnapshotSyncsArePaired(values: JsonObject): Generator<StartupRejection> {
-  const snapshotsSection = 'sync.toHost.volumeSnapshots'
-  const contentsSection = 'sync.toHost.volumeSnapshotContents'
-  const areSnapshotsSynced = isSectionEnabled(values, snapshotsSection)
-  const areContentsSynced = isSectionEnabled(values, contentsSection)
-  if (areSnapshotsSynced === areContentsSynced) return
-  const disabledSection = areSnapshotsSynced ? contentsSection : snapshotsSection
-  yield {
-    path: splitDottedPath(`${disabledSection}.enabled`),
-    relatedPaths: [splitDottedPath(snapshotsSection), splitDottedPath(contentsSection)],
-    message: t`volumeSnapshots and volumeSnapshotContents can only be synced together: enable both or neither.`,
   }
 }

@@ -1,16 +1,18 @@
 import { checkClassSelectors, checkDeniedProxyRequests, checkExportedKubeConfig } from './access.ts'
 import { checkAutoNodes } from './auto-nodes.ts'
+import { checkCorednsAutoscaling } from './coredns-autoscaling.ts'
 import { checkValueDecoding } from './decoding.ts'
 import { checkGatewaysInOwnNamespace } from './gateways.ts'
 import { checkGenericSync } from './generic-sync.ts'
 import { checkMappingsToOwnNamespace } from './namespaces.ts'
 import { checkSyncPatches } from './patches.ts'
 import { checkPrivateNodeSettings } from './private-nodes.ts'
-import { checkProxiedResources } from './proxy.ts'
+import { checkProxiedResources, checkProxiedResourcesAgree } from './proxy.ts'
 import type { StartupCheck, StartupRejection, StartupInput } from './rejection.ts'
 import { checkResolveDns } from './resolve-dns.ts'
 import { checkSettingsReadAfterApiStart, checkServiceRange } from './late-failures.ts'
 import {
+  checkDefragTimeoutSign,
   checkSettingCombinations,
   checkSyncDirections,
   checkEnumsAndTolerations,
@@ -31,7 +33,7 @@ export type { StartupRejection } from './rejection.ts'
 // `findStartupRejections`. The exports above are for rules that run a single check or need one of its
 // helpers.
 
-/** Sources: config/config.go and pkg/config/validation.go of each minor version from 0.20 to 0.37. */
+/** Sources: config/config.go and pkg/config/validation.go of each minor version from 0.20 to 0.38. */
 const startupChecks: readonly StartupCheck[] = [
   checkValueDecoding,
   checkEnumsAndTolerations,
@@ -47,6 +49,9 @@ const startupChecks: readonly StartupCheck[] = [
   checkAutoNodes,
   checkClassSelectors,
   checkServiceRange,
+  checkCorednsAutoscaling,
+  checkDefragTimeoutSign,
+  checkProxiedResourcesAgree,
   checkSettingsReadAfterApiStart,
 ]
 

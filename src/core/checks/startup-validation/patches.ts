@@ -14,9 +14,8 @@ const firstMinorRejectingDuplicates = 25
 interface PatchableResource {
   /** The section of the resource below `sync`. */
   readonly section: string
-  /** The range of chart versions that check its patches, if not all do. */
+  /** The first chart version that checks its patches, if not all do. */
   readonly firstMinor?: number
-  readonly lastMinor?: number
 }
 
 const gatewayApiSuffixes = [
@@ -50,8 +49,8 @@ const patchableResources: readonly PatchableResource[] = [
   { section: 'toHost.resourceClaims', firstMinor: 32 },
   { section: 'toHost.resourceClaimTemplates', firstMinor: 32 },
   { section: 'toHost.storageClasses' },
-  { section: 'toHost.volumeSnapshots', lastMinor: 35 },
-  { section: 'toHost.volumeSnapshotContents', lastMinor: 35 },
+  { section: 'toHost.volumeSnapshots' },
+  { section: 'toHost.volumeSnapshotContents' },
   { section: 'fromHost.nodes' },
   { section: 'fromHost.storageClasses' },
   { section: 'fromHost.priorityClasses' },
@@ -63,7 +62,7 @@ const patchableResources: readonly PatchableResource[] = [
   { section: 'fromHost.csiNodes' },
   { section: 'fromHost.csiStorageCapacities' },
   { section: 'fromHost.events' },
-  { section: 'fromHost.volumeSnapshotClasses', lastMinor: 35 },
+  { section: 'fromHost.volumeSnapshotClasses' },
   { section: 'fromHost.configMaps' },
   { section: 'fromHost.deviceClasses', firstMinor: 32 },
 ]
@@ -74,8 +73,7 @@ const patchableResources: readonly PatchableResource[] = [
  */
 export function checkSyncPatches({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
   const checkedResources = patchableResources.filter(
-    ({ firstMinor = firstMinorCheckingPatches, lastMinor = Infinity }) =>
-      chartMinor >= firstMinor && chartMinor <= lastMinor,
+    ({ firstMinor = firstMinorCheckingPatches }) => chartMinor >= firstMinor,
   )
   return checkedResources.flatMap(({ section }) =>
     checkPatchList(values, splitDottedPath(`sync.${section}.patches`), chartMinor),

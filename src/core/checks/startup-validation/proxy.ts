@@ -1,13 +1,12 @@
 import { t } from '../../../i18n/index.ts'
-import type { Json } from '../../text/json.ts'
+import type { Json, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { parseCustomResourceGroup } from './grammars.ts'
 import { readScalarAtDottedPath, type StartupRejection, type StartupInput } from './rejection.ts'
 import { missingSettingMessage, notAllowedValueMessage, invalidFormatMessage } from './wording.ts'
 
 // Checks `experimental.proxy.customResources`, which serves custom resources of other virtual clusters. Its
-// keys look like `widgets.example.com/v1`, or `*.example.com/v1` for all resources of an API group. Only
-// `vcluster create` runs these checks; the control plane does not.
+// keys look like `widgets.example.com/v1`, or `*.example.com/v1` for all resources of an API group.
 
 const proxyPath = splitDottedPath('experimental.proxy.customResources')
 const accessModes = ['owned', 'all']
@@ -24,18 +23,27 @@ interface ProxiedResource {
   readonly settings: Json
 }
 
-/** Checks each resource by itself, even a disabled one, and then the enabled ones against each other. */
-export function* checkProxiedResources({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
-  if (chartMinor < firstMinorWithProxy) return
+/** Checks each resource by itself, even a disabled one. */
+export function checkProxiedResources({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
+  if (chartMinor < firstMinorWithProxy) return []
+  return listResourcesSortedByKey(values).flatMap(
+    (resource) => checkSingleResource(resource, chartMinor) ?? [],
+  )
+}
+
+/**
+ * Checks the enabled resources against each other. The proxy is closed source, but its manual says that it
+ * does so at startup. Source: loft-sh/vcluster-docs troubleshoot/synchronization/resource-proxy.mdx.
+ */
+export function* checkProxiedResourcesAgree({
+  values,
+  chartMinor,
+}: StartupInput): Generator<StartupRejection> {
+  if (chartMinor < firstMinorCheckingApiGroups) return
   const firstResourceByGroupVersion = new Map<string, ProxiedResource>()
   for (const resource of listResourcesSortedByKey(values)) {
-    const rejection = checkSingleResource(resource, chartMinor)
-    if (rejection) {
-      yield rejection
-      continue
-    }
     const isEnabled = read.isTrue(resource.settings, ['enabled'])
-    if (chartMinor < firstMinorCheckingApiGroups || !isEnabled) continue
+    if (!isEnabled || checkSingleResource(resource, chartMinor)) continue
 
     const groupVersion = parseGroupVersion(resource.key)
     const firstResource = firstResourceByGroupVersion.get(groupVersion)
@@ -96,8 +104,32 @@ function* checkAgainstFirstOfGroup(
   if (mixesWildcardAndName) {
     yield { path, message: t`${firstResource.key} already includes the same resources: remove one of them.` }
   } else if (joinTargetSettings(firstResource) !== joinTargetSettings(resource)) {
-    yield { path, message: t`Use the same target and accessResources as in ${firstResource.key}.` }
+    yield {
+      path,
+      relatedPaths: listPathsInBoth(resource, firstResource, targetSettings),
+      message: t`Use the same target and accessResources as in ${firstResource.key}.`,
+    }
+  } else if (forwardsIdentity(firstResource) !== forwardsIdentity(resource)) {
+    // At the setting itself, the error of a release that lacks it hides this one.
+    const [forwarding, other] = forwardsIdentity(resource)
+      ? [resource, firstResource]
+      : [firstResource, resource]
+    yield {
+      path: [...proxyPath, forwarding.key, 'forwardCallerIdentity'],
+      relatedPaths: listPathsInBoth(resource, firstResource, ['forwardCallerIdentity']),
+      message: t`${other.key} has the same API group and version: enable forwardCallerIdentity for both or neither.`,
+    }
   }
+}
+
+function listPathsInBoth(a: ProxiedResource, b: ProxiedResource, dottedPaths: readonly string[]): Path[] {
+  return [a, b].flatMap(({ key }) =>
+    dottedPaths.map((dottedPath) => [...proxyPath, key, ...splitDottedPath(dottedPath)]),
+  )
+}
+
+function forwardsIdentity({ settings }: ProxiedResource): boolean {
+  return read.isTrue(settings, ['forwardCallerIdentity', 'enabled'])
 }
 
 function isWildcard({ key }: ProxiedResource): boolean {
