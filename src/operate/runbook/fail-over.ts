@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { estimateFailoverSecondsRange } from '../../core/chart/facts/failure-times.ts'
+import { estimateMaxHandoverSeconds, releasesLeaseOnStop } from '../../core/chart/facts/failure-times.ts'
 import { readLeaseSettings } from '../../core/cluster/failures/installation.ts'
 import {
   buildShellCommand,
@@ -67,7 +67,8 @@ function buildLeaderTest(context: RunbookContext): readonly RunbookBlock[] {
   const toleratedFailures =
     topology.store === 'embedded-etcd' ? countToleratedEtcdFailures(replicas) : replicas - 1
   const leaseSettings = readLeaseSettings(context.view.effectiveValues)
-  const [_shortestSeconds, longestSeconds] = estimateFailoverSecondsRange(leaseSettings)
+  const isLeaseReleased = releasesLeaseOnStop(context.catalog.chartVersion)
+  const longestSeconds = estimateMaxHandoverSeconds(leaseSettings, isLeaseReleased)
   return [
     runbookBlock.text(
       t`The control plane survives the loss of ${toleratedFailures} of ${replicas} replicas. During the test, watch its API from a second terminal: run kubectl get --raw=/readyz repeatedly with the kubeconfig of the virtual cluster.`,

@@ -189,9 +189,14 @@ test('an Ingress explains TLS passthrough', async () => {
   expect(output).toContain('Kubernetes Ingress Controller Fake Certificate')
 })
 
-test('the failover takes up to 126 seconds by default', async () => {
-  expect(JSON.stringify(await blocksOf('fail-over', '0.36', { overrides: of('deployed etcd') }))).toContain(
-    'Within about 126 seconds',
+test.each([
+  { version: '0.37.6', seconds: 126 },
+  { version: '0.37.7', seconds: 33 },
+])('a deleted leader of $version is replaced within $seconds seconds', async ({ version, seconds }) => {
+  const input = await runbookCase('0.37', { overrides: of('deployed etcd') })
+  const { sections } = buildRunbook({ ...input, catalog: { ...input.catalog, chartVersion: version } })
+  expect(JSON.stringify(sections.find(({ id }) => id === 'fail-over'))).toContain(
+    `Within about ${seconds} seconds`,
   )
 })
 

@@ -1,3 +1,5 @@
+import { isInVersionRange } from './defects.ts'
+
 // How long Kubernetes and vCluster take to notice a failure and recover from it. The estimates of downtime
 // are built from these times.
 
@@ -66,10 +68,7 @@ export interface LeaseTiming {
 /** A standby replica checks the lease every 1 to 2.2 retry periods (client-go tools/leaderelection). */
 const maxRetryJitterFactor = 2.2
 
-/**
- * Estimates how long there is no leader after the leader fails. The same applies to an orderly shutdown,
- * because vCluster does not release the lease then.
- */
+/** Estimates how long there is no leader after the leader fails. */
 export function estimateFailoverSecondsRange({
   duration: durationSeconds,
   retry: retryPeriodSeconds,
@@ -84,11 +83,23 @@ export function estimateFailoverSecondsRange({
   return [shortestSeconds, Math.ceil(roundedToTenths)]
 }
 
+/** Estimates the longest time without a leader. A leader that crashes never releases its lease. */
+export function estimateMaxHandoverSeconds(timing: LeaseTiming, isLeaseReleased: boolean): number {
+  if (!isLeaseReleased) return estimateFailoverSecondsRange(timing)[1]
+  // A standby replica takes a free lease at its next check.
+  return Math.ceil(Math.round(10 * maxRetryJitterFactor * timing.retry) / 10)
+}
+
 /**
- * Checks whether the control plane elects a leader. `chartMinor` is 37 for 0.37. One replica does so in
- * 0.37.7 and 0.38.0, but not in 0.37.0-rc.1. The first such release is unknown, so all of 0.37 counts.
- * Source: loft-sh/vcluster cmd/vcluster/cmd/start.go.
- * @checked 2026-12-29
+ * The releases in which one replica elects no leader, and a stopping leader keeps its lease.
+ * Source: loft-sh/vcluster cmd/vcluster/cmd/start.go and pkg/leaderelection, at each tag up to v0.38.1.
+ * @checked 2027-01-10
  */
-export const electsLeader = (replicas: number, chartMinor: number | null): boolean =>
-  replicas > 1 || (replicas === 1 && (chartMinor ?? 0) >= 37)
+const releasesWithOldElection = { fixedIn: ['0.37.7'] }
+
+/** `chartVersion` is a release, or a minor version for its newest release. */
+export const electsLeader = (replicas: number, chartVersion: string): boolean =>
+  replicas > 1 || (replicas === 1 && !isInVersionRange(releasesWithOldElection, chartVersion))
+
+export const releasesLeaseOnStop = (chartVersion: string): boolean =>
+  !isInVersionRange(releasesWithOldElection, chartVersion)

@@ -5,7 +5,7 @@ import {
   recoverySecondsRanges,
   hangingEtcdClientSeconds,
   getNodeDetectionSecondsRange,
-  estimateFailoverSecondsRange,
+  estimateMaxHandoverSeconds,
 } from '../../chart/facts/failure-times.ts'
 import {
   getMaxRecoverySeconds,
@@ -241,7 +241,8 @@ function predictSync(
     (workload) => workload.component === 'controlPlane' && workload.isStateful,
   )
   // The outage ends at the latest when another pod has taken over as the leader.
-  const [, maxFailoverSeconds] = estimateFailoverSecondsRange(installation.lease)
+  const isLeaseReleased = failure.kind === 'drain' && installation.isLeaseReleased === true
+  const maxFailoverSeconds = estimateMaxHandoverSeconds(installation.lease, isLeaseReleased)
   // It can end sooner with a StatefulSet: the failed pod comes back with the same name, and reclaims its
   // Lease without waiting for it to expire.
   const secondsUntilPodIsBack = isControlPlaneStatefulSet
@@ -362,7 +363,10 @@ function simulateNodeUpgrade(installation: InstallationOnHost, pods: readonly Po
  */
 function predictDnsAfterQuickDrains(installation: InstallationOnHost): FailureEffect {
   if (!isDnsUnprotected(installation)) return workingEffect
-  const [, maxFailoverSeconds] = estimateFailoverSecondsRange(installation.lease)
+  const maxFailoverSeconds = estimateMaxHandoverSeconds(
+    installation.lease,
+    installation.isLeaseReleased === true,
+  )
   const [, maxDnsStartSeconds] = recoverySecondsRanges.start.coredns
   return toFailureEffect('down', buildRecoveryBetween(0, maxFailoverSeconds + maxDnsStartSeconds))
 }

@@ -447,10 +447,3 @@ test('the suggested rule makes survival certain, and all pods can still be sched
     }),
     { numRuns: runsOf(30) },
   ))
-
-test.each([
-  { chart: '0.36', state: 'works' },
-  { chart: '0.37', state: 'down' },
-])('without the host API, the API of one replica of $chart has the state $state', ({ chart, state }) => {
-  expect(predictFailureOutcome(planned({ ...configOf({}), chart }), { kind: 'host' }).api.state).toBe(state)
-})

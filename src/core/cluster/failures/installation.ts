@@ -18,7 +18,8 @@ import {
   listObjectsOfManifests,
 } from '../topology/workloads.ts'
 import { type Config, defaultKubeVersion } from '../../config.ts'
-import { electsLeader, recoverySecondsRanges } from '../../chart/facts/failure-times.ts'
+import { takesLease } from '../topology/leader-election.ts'
+import { recoverySecondsRanges, releasesLeaseOnStop } from '../../chart/facts/failure-times.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isNodeAffinityTooLarge } from '../needs/label-requirements.ts'
@@ -117,6 +118,7 @@ export function buildInstallationModel(
   const components = findClusterComponentsInView(minor, { effectiveValues, manifests })
   const { limitRanges } = resolveNamespaceLimits(listObjectsOfManifests(manifests), config.host)
   const controlPlane = addDefaultResources(components.controlPlane, limitRanges)
+  const chartVersion = readChartVersion(controlPlane) ?? minor
   const etcd = components.etcd && addDefaultResources(components.etcd, limitRanges)
   const coredns =
     dnsLocation === 'pods' && components.coredns ? addDefaultResources(components.coredns, limitRanges) : null
@@ -144,10 +146,16 @@ export function buildInstallationModel(
     addsNodes: hasAutomaticNodeProvisioning(hostConfig.host),
     dns: dnsLocation,
     lease: readLeaseSettings(effectiveValues),
-    doesSinglePodElect: electsLeader(1, parseMinorNumber(minor)),
+    doesSinglePodElect: takesLease(1, chartVersion, effectiveValues),
+    isLeaseReleased: releasesLeaseOnStop(chartVersion),
     hasPrivateNodes: hasPrivateNodes(effectiveValues),
     hasOversizedNodeAffinity: presentWorkloads.some(({ podSpec }) => isNodeAffinityTooLarge(podSpec)),
   }
+}
+
+/** A config need not name its patch release, but the label `chart` does: `vcluster-0.37.7`. */
+function readChartVersion({ object }: Workload): string | undefined {
+  return /\d+\.\d+\.\d+/.exec(read.string(object, ['metadata', 'labels', 'chart']))?.[0]
 }
 
 /** Reads the timing of the leader election among the replicas of the control plane. */

@@ -38,6 +38,8 @@ export interface InstallationOnHost {
   readonly lease: LeaseTiming
   /** Even a control plane with one pod must hold the Lease. */
   readonly doesSinglePodElect?: boolean
+  /** A leader that is deleted or evicted frees the Lease. */
+  readonly isLeaseReleased?: boolean
 }
 
 export type Failure =

@@ -1,4 +1,4 @@
-import { electsLeader, estimateFailoverSecondsRange, parseMinorNumber } from '../../../core/index.ts'
+import { electsLeader, estimateFailoverSecondsRange } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { countComponentReplicas } from '../../form/pod-components.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
@@ -90,12 +90,10 @@ const defineSecondsField = (key: string, title: string, help: string): FieldEntr
 
 export const leaderElectionSection: CollapsibleSection = {
   title: 'Leader election',
-  summarise: ({ chart }, { effectiveValues }) => {
+  summarise: (_, { effectiveValues }, { chartVersion }) => {
     const replicas = countComponentReplicas(effectiveValues, 'controlPlane')
     if (replicas > 1) return t`failover within ${formatMaxFailoverTime(readLeaseTiming(effectiveValues))}`
-    return electsLeader(1, parseMinorNumber(chart))
-      ? t`also used with one replica`
-      : t`not used with one replica`
+    return electsLeader(1, chartVersion) ? t`also used with one replica` : t`not used with one replica`
   },
   entries: [
     failoverQuestion,

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
-import { isInVersionRange } from '../../../chart/facts/defects.ts'
+import { takesLease } from '../../../cluster/topology/leader-election.ts'
 import { electsLeader, estimateFailoverSecondsRange } from '../../../chart/facts/failure-times.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { read, getAtPath } from '../../../text/values/tree.ts'
@@ -53,13 +53,14 @@ export const leaderElectionRules: readonly Rule[] = [
         buildElectionExample({ leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
         buildElectionExample({ leaseDuration: 30 }),
         buildElectionExample({ replicas: 2, leaseDuration: 1, renewDeadline: 1, retryPeriod: 1 }),
-        { chart: '0.37', ...buildElectionExample({ replicas: 1, leaseDuration: 30 }) },
+        { chart: '0.37', version: '0.37.7', ...buildElectionExample({ replicas: 1, leaseDuration: 30 }) },
       ],
       good: [
         buildElectionExample({ leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }),
         buildElectionExample({}),
         {
-          chart: '0.36',
+          chart: '0.37',
+          version: '0.37.6',
           ...buildElectionExample({ replicas: 1, leaseDuration: 40, renewDeadline: 40, retryPeriod: 15 }),
         },
         buildElectionExample({ leaseDuration: 41, renewDeadline: 40, retryPeriod: 15 }),
@@ -171,12 +172,12 @@ export const leaderElectionRules: readonly Rule[] = [
   {
     id: 'ha-lease-unused',
     severity: 'info',
-    versions: { to: '0.36' },
+    versions: { to: '0.37' },
     title: 'Leader election timings have no effect',
-    why: 'Up to 0.36, a single replica does not elect a leader.',
+    why: 'Before 0.37.7, a single replica does not elect a leader.',
     docs: ['loft-sh/vcluster cmd/vcluster/cmd/start.go@v0.36.1'],
-    check({ values, topology }) {
-      if (topology.controlPlaneReplicas !== 1) return []
+    check({ values, topology, catalog }) {
+      if (topology.controlPlaneReplicas !== 1 || electsLeader(1, catalog.chartVersion)) return []
       const timings = readTimings(values)
       const changedNames = timingNames.filter((name) => timings[name] !== chartDefaultTimings[name])
       if (changedNames.length === 0) return []
@@ -189,8 +190,15 @@ export const leaderElectionRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [buildElectionExample({ replicas: 1, leaseDuration: 90 })],
-      good: [buildElectionExample({ leaseDuration: 90 }), {}],
+      bad: [
+        { chart: '0.36', ...buildElectionExample({ replicas: 1, leaseDuration: 90 }) },
+        { chart: '0.37', version: '0.37.6', ...buildElectionExample({ replicas: 1, leaseDuration: 90 }) },
+      ],
+      good: [
+        buildElectionExample({ leaseDuration: 90 }),
+        {},
+        { chart: '0.37', version: '0.37.7', ...buildElectionExample({ replicas: 1, leaseDuration: 90 }) },
+      ],
     },
   },
   {
@@ -219,15 +227,10 @@ export const leaderElectionRules: readonly Rule[] = [
   },
 ]
 
-/** We do not know which of these releases is the first in which one replica elects a leader. */
-const uncertainReleases = { since: '0.37.0', fixedIn: ['0.37.7'] }
-
 function onlyWithElection(check: Rule['check']): Rule['check'] {
   return (context) => {
-    const replicas = context.topology.controlPlaneReplicas
-    if (!electsLeader(replicas, context.chartMinor)) return []
-    const isCertain = replicas > 1 || !isInVersionRange(uncertainReleases, context.catalog.chartVersion)
-    return check(context).map((finding) => (isCertain ? finding : { ...finding, severity: 'warning' }))
+    const { topology, catalog, values } = context
+    return takesLease(topology.controlPlaneReplicas, catalog.chartVersion, values) ? check(context) : []
   }
 }
 

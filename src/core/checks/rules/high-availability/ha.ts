@@ -1,5 +1,5 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
-import { electsLeader } from '../../../chart/facts/failure-times.ts'
+import { ownRulesOmitLeases } from '../../../cluster/topology/leader-election.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { storeDisplayNames } from '../../../cluster/topology/stores.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
@@ -227,7 +227,7 @@ export const haRequirementRules: readonly Rule[] = [
         },
         { overrides: { ...etcdExample({ replicas: 2 }).overrides, rbac: { role: { enabled: false } } } },
       ],
-      good: [{ chart: '0.36', overrides: { rbac: { role: { enabled: false } } } }],
+      good: [{ overrides: { rbac: { role: { enabled: false } } } }],
     },
   },
 ]
@@ -268,10 +268,9 @@ function reportSingleReplicaAndMember({ topology, runningCluster }: RuleContext)
   return { ...finding, fix: scaleBothFix }
 }
 
-/** Reports a control plane that elects a leader, but whose Role gives no access to Lease objects. */
-function checkLeaseAccess({ values, topology, chartMinor }: RuleContext): readonly RawFinding[] {
-  const needsLease =
-    electsLeader(topology.controlPlaneReplicas, chartMinor) || topology.store === 'embedded-etcd'
+/** Reports a control plane that cannot run without a Lease, but whose Role gives no access to Leases. */
+function checkLeaseAccess({ values, topology }: RuleContext): readonly RawFinding[] {
+  const needsLease = topology.controlPlaneReplicas > 1 || topology.store === 'embedded-etcd'
   if (!needsLease) return []
   if (isRoleDisabled(values)) {
     const message = t`The chart’s Role is disabled: your own Role must include leases, or no replica can acquire one.`
@@ -279,11 +278,7 @@ function checkLeaseAccess({ values, topology, chartMinor }: RuleContext): readon
     return [{ paths: [roleEnabledPath], message, fix: enableRoleFix }]
   }
 
-  const customRbacRules = read.list(values, overwriteRulesPath)
-  const grantsLeases = customRbacRules.some((rbacRule) =>
-    read.list(rbacRule, ['resources']).some((resource) => resource === 'leases' || resource === '*'),
-  )
-  if (customRbacRules.length === 0 || grantsLeases) return []
+  if (!ownRulesOmitLeases(values)) return []
   const message = t`Your rules for the Role do not include leases, so no replica can acquire one.`
   return [{ paths: [overwriteRulesPath], message, stops: 'workloads' }]
 }

@@ -24,6 +24,9 @@ export function findQuotaOutageScope(
 ): OutageScope | 'nothing' {
   const key = normaliseQuotaKey(quotaKey)
   if (availableAmount <= 0 && ['count/secrets', 'count/services'].includes(key)) return 'api'
+  // Without a leader, nothing is synced. With SQLite, the pod does not even become ready.
+  if (availableAmount <= 0 && key === 'count/leases.coordination.k8s.io')
+    return context.topology.store === 'sqlite' ? 'api' : 'workloads'
   const consumers = listQuotaConsumers(
     listObjectsRenderedWithoutPlaceholders(context),
     context.values,

@@ -4,6 +4,7 @@ import {
   computeQuotaUsage,
   normaliseQuotaKey,
 } from '../../../cluster/topology/resources/quota-usage.ts'
+import { takesLease } from '../../../cluster/topology/leader-election.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
 import { bytesPerMebibyte, quantityToNumber, bytesPerGibibyte } from '../../../text/formats/quantity.ts'
 import type { JsonObject } from '../../../text/json.ts'
@@ -115,13 +116,14 @@ function pluralizeKind(kind: string): string {
  * The remaining numbers were observed with Kubernetes 1.34.3 and Helm 4.2.0.
  */
 function countRuntimeObjects(context: RuleContext): Readonly<Record<string, number>> {
-  const dnsLocation = getDnsLocation(context.values)
+  const { topology, catalog, values } = context
+  const dnsLocation = getDnsLocation(values)
   const hostRootCertificates = 1
   // CoreDNS mounts its configuration and the root certificate of the virtual cluster.
   const corednsConfigMaps = dnsLocation === 'pods' ? 2 : 0
   const defaultServiceAccounts = 1
   const dnsServices = dnsLocation === 'none' ? 0 : 1
-  const leaderLeases = context.topology.controlPlaneReplicas > 1 ? 1 : 0
+  const leaderLeases = takesLease(topology.controlPlaneReplicas, catalog.chartVersion, values) ? 1 : 0
   return {
     secrets: countRuntimeSecrets(context),
     configmaps: hostRootCertificates + corednsConfigMaps,

@@ -65,6 +65,11 @@ export const quotaTooSmallRule: Rule = {
       ruleExample.resourceQuota({ 'count/controllerrevisions.apps': 0 }),
       ruleExample.resourceQuota({ 'count/replicasets.apps': 0 }, twoReplicas),
       ruleExample.resourceQuota({ 'count/leases.coordination.k8s.io': 0 }, twoReplicas),
+      {
+        ...ruleExample.resourceQuota({ 'count/leases.coordination.k8s.io': 0 }),
+        chart: '0.37',
+        version: '0.37.7',
+      },
     ],
     good: [
       ruleExample.resourceQuota({}),
@@ -76,11 +81,12 @@ export const quotaTooSmallRule: Rule = {
       }),
       ruleExample.resourceQuota({ 'count/deployments.apps': 0, 'count/widgets.example.com': 0 }),
       {},
-      ruleExample.resourceQuota({
-        'count/leases.coordination.k8s.io': 0,
-        'count/serviceaccounts': 3,
-        'count/controllerrevisions.apps': 1,
-      }),
+      ruleExample.resourceQuota({ 'count/serviceaccounts': 3, 'count/controllerrevisions.apps': 1 }),
+      {
+        ...ruleExample.resourceQuota({ 'count/leases.coordination.k8s.io': 0 }),
+        chart: '0.37',
+        version: '0.37.6',
+      },
       { ...ruleExample.resourceQuota({ 'count/configmaps': 3 }), chart: '0.36' },
       ruleExample.resourceQuota(
         { 'count/leases.coordination.k8s.io': 1, 'count/replicasets.apps': 1 },

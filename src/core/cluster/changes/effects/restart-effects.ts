@@ -1,4 +1,5 @@
 import { hasDefect } from '../../../chart/facts/defects.ts'
+import { takesLease } from '../../topology/leader-election.ts'
 import { competesForVolume, staysAvailable } from '../../topology/availability.ts'
 import type { Store } from '../../topology/topology.ts'
 import type { Workload } from '../../topology/workloads.ts'
@@ -29,6 +30,8 @@ const fatalEffectIds: readonly EffectId[] = [
   'account-removed',
 ]
 
+type OldAndNew = Readonly<Record<'old' | 'new', boolean>>
+
 /** The fatal effects that stop the old pods as well. */
 const effectIdsThatStopOldPods: readonly EffectId[] = ['service-removed', 'account-removed']
 
@@ -50,6 +53,7 @@ export function listRestartEffects(
       newControlPlane,
       getReleaseStore(newRelease),
       fatalEffects,
+      { old: skipsElection(oldRelease, oldControlPlane), new: skipsElection(newRelease, newControlPlane) },
     ),
     ...listVolumePlacementEffects(oldRelease, newRelease),
     ...listFileOwnerEffects(oldRelease, newRelease),
@@ -72,6 +76,7 @@ function listControlPlaneRestartEffects(
   newWorkload: Workload | null,
   store: Store,
   fatalEffects: readonly ChangeEffect[],
+  skipsElectionIn: OldAndNew,
 ): readonly ChangeEffect[] {
   if (!hasReplicas(oldWorkload) || !hasReplicas(newWorkload)) return []
   const hasKindChanged = oldWorkload.kind !== newWorkload.kind
@@ -91,7 +96,7 @@ function listControlPlaneRestartEffects(
   const effects = [createEffect(isApiInterrupted ? 'api-away' : 'rolling')]
   if (competesForVolume(newWorkload, store)) effects.push(createEffect('volume-in-use'))
   // With SQLite, two pods matter only if they open the same file, which `volume-in-use` reports.
-  if (store !== 'sqlite' && mayRunTwoSyncers(oldWorkload, newWorkload))
+  if (store !== 'sqlite' && mayRunTwoSyncers(newWorkload, skipsElectionIn))
     effects.push(createEffect('two-syncers'))
   return effects
 }
@@ -101,16 +106,16 @@ function hasReplicas(workload: Workload | null): workload is Workload {
   return countWorkloadReplicas(workload) !== 0
 }
 
-/**
- * Checks whether two syncers may be active at once. Several replicas elect one leader, but a pod that was
- * configured as the only replica skips that election. So the question is whether such a pod runs next to
- * another pod.
- */
-function mayRunTwoSyncers(oldWorkload: Workload, newWorkload: Workload): boolean {
+function skipsElection({ catalog, effectiveValues }: RenderedRelease, workload: Workload | null): boolean {
+  return workload?.replicas === 1 && !takesLease(1, catalog.chartVersion, effectiveValues)
+}
+
+/** Two syncers may be active at once if a pod that skips the election runs next to another pod. */
+function mayRunTwoSyncers(newWorkload: Workload, skipsElectionIn: OldAndNew): boolean {
   // A StatefulSet stops a pod before it replaces it. But when it scales up, it first adds the new pods.
-  if (newWorkload.kind === 'StatefulSet') return oldWorkload.replicas === 1 && newWorkload.replicas > 1
+  if (newWorkload.kind === 'StatefulSet') return skipsElectionIn.old && newWorkload.replicas > 1
   // In a Deployment, old and new pods overlap.
-  return oldWorkload.replicas === 1 || newWorkload.replicas === 1
+  return skipsElectionIn.old || skipsElectionIn.new
 }
 
 /** Reports that deployed etcd restarts, or that we cannot rule that out. */
