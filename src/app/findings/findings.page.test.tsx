@@ -157,7 +157,8 @@ test('each requirement that the status counts is named', async () => {
   const overrides = { sync: { fromHost: { secrets } }, controlPlane: { statefulSet: { env } } }
   await openPage({ at: 'findings', config: { ...defaultConfig, overrides, host: result.facts } })
   const main = within(screen.getByRole('main'))
-  await main.findByRole('heading', { name: '1 host requirement not met' })
+  await main.findByRole('heading', { name: '2 host requirements not met' })
+  main.getByText(/^The namespace elsewhere exists/)
   main.getByText('The Secret login exists in elsewhere')
 })
 

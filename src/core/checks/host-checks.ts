@@ -15,6 +15,7 @@ import {
 import { listCustomKindChecks, listSyncedKindChecks } from '../cluster/needs/custom-resources.ts'
 import {
   listChartDownloadChecks,
+  listMappedNamespaceChecks,
   listServiceNameConflictChecks,
   listReferencedHostObjectChecks,
 } from '../cluster/needs/named-objects.ts'
@@ -125,6 +126,9 @@ function collectChecks(input: CheckInput, imageCopyCommands: string): readonly H
   const exampleRegistryAddress = privateRegistries[0]?.address
   const podChecks = listPodChecks(input, exampleRegistryAddress)
   const settingChecks = listChecksForSettings(input)
+  const mappedNamespaceChecks = listMappedNamespaceChecks(installation.manifests, release)
+  const isMappedNamespace = ({ requiredObject: { kind, name } }: HostCheck): boolean =>
+    kind === 'Namespace' && mappedNamespaceChecks.some((check) => check.requiredObject.name === name)
   const volumeHost = limitHostToVolumeNodes(hostFacts, installation.effectiveValues)
   return [
     ...omitChecks(listStorageChecks(renderedObjects, { cluster, host: volumeHost }), isObjectProvided),
@@ -144,7 +148,8 @@ function collectChecks(input: CheckInput, imageCopyCommands: string): readonly H
     ...renderedObjects.flatMap(listCustomKindChecks),
     ...listSyncedKindChecks(installation.effectiveValues),
     ...listTenantChecks(input),
-    ...settingChecks,
+    ...omitChecks(mappedNamespaceChecks, isObjectProvided),
+    ...omitChecks(settingChecks, isMappedNamespace),
     ...listServiceNameConflictChecks(installation.effectiveValues, release),
     ...listChartDownloadChecks(installation.effectiveValues),
     ...listDnsLoginChecks(installation.effectiveValues, release),

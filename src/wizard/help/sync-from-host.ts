@@ -136,14 +136,14 @@ export const syncFromHostHelp: HelpTable = nestHelp('sync.fromHost', {
     path: 'configMaps',
     pluralName: 'ConfigMaps',
     switchHelp:
-      'Syncs the mapped ConfigMaps to the virtual cluster, and overwrites changes there. Tenants see only these, but the control plane can list all ConfigMaps of the host cluster.',
+      'Syncs the mapped ConfigMaps, and overwrites changes to the copies. From 0.37.9 and 0.38.1, each mapped host namespace must exist, and gets a Role for its ConfigMaps. Before, or with synced namespaces, the control plane can list all ConfigMaps of the host.',
   }),
   ...nestHelp('configMaps', buildNameMappingsHelp('ConfigMaps')),
   ...buildFromHostKindHelp({
     path: 'secrets',
     pluralName: 'Secrets',
     switchHelp:
-      'Syncs the mapped Secrets to the virtual cluster, and overwrites changes there. Tenants see only these, but the control plane can read all Secrets of the host cluster.',
+      'Syncs the mapped Secrets, and overwrites changes to the copies. From 0.37.9 and 0.38.1, each mapped host namespace must exist, and gets a Role for its Secrets. Before, or with synced namespaces, the control plane can read all Secrets of the host.',
   }),
   ...nestHelp('secrets', buildNameMappingsHelp('Secrets')),
   ...nestHelp('customResources', customResourcesHelp),

@@ -1,7 +1,9 @@
 import { t } from '../../../i18n/index.ts'
+import type { Manifest } from '../../chart/render/chart.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { formatCommandText, type ShellOption } from '../../text/shell/command.ts'
+import { formatEnsureNamespaceCommand } from '../../text/shell/ensure-namespace.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { findEnabledSleepSection } from '../topology/sleep.ts'
 import { type HostCheck, buildClusterObjectCheck, buildNamespacedObjectCheck } from './check.ts'
@@ -41,6 +43,31 @@ export function listReferencedHostObjectChecks(values: JsonObject, release: Rele
   )
   const platformKeyChecks = findEnabledSleepSection(values) ? listPlatformKeyChecks(values, release) : []
   return [...syncedObjectChecks, ...serviceChecks, ...platformKeyChecks]
+}
+
+/**
+ * From 0.37.9 and 0.38.1, the chart puts a Role and a RoleBinding into each host namespace from which Secrets
+ * or ConfigMaps are synced. It does not create these namespaces, so the installation fails without them.
+ */
+export function listMappedNamespaceChecks(
+  manifests: readonly Manifest[],
+  release: Release,
+): readonly HostCheck[] {
+  return manifests
+    .filter(({ source, object }) => source === 'templates/fromhost-rbac.yaml' && object?.['kind'] === 'Role')
+    .map(({ object }) => read.scalarAsString(object, ['metadata', 'namespace']))
+    .filter((namespace) => namespace !== release.namespace && objectNamePattern.test(namespace))
+    .map((namespace) => ({
+      ...buildClusterObjectCheck('Namespace', namespace),
+      // With the ID of the plain check, a plan would assume that the running release needs the same.
+      id: `namespace/${namespace}/role`,
+      title: t`The namespace ${namespace} exists, so that the chart can create a Role and a RoleBinding in it`,
+      help: {
+        kind: 'commands',
+        label: t`If it is missing, create it. Your installer must be allowed to create Roles and RoleBindings there.`,
+        text: formatEnsureNamespaceCommand(namespace),
+      },
+    }))
 }
 
 /**

@@ -145,3 +145,17 @@ test.each([
     expect(nodes.map(({ count = 1 }) => count)).toEqual(counts)
   },
 )
+
+test.each([
+  { minor: '0.36', source: 'shared/tls', titles: ['The Secret tls exists in shared'] },
+  {
+    minor: '0.38',
+    source: 'shared/*',
+    titles: ['The namespace shared exists, so that the chart can create a Role and a RoleBinding in it'],
+  },
+])('Install checks the mapping $source of $minor once', async ({ minor, source, titles }) => {
+  const { manualHostChecks } = await viewOf(mapped('secrets', source), {}, minor)
+  expect(manualHostChecks.map(({ title }) => title).filter((title) => title.includes('shared'))).toEqual(
+    titles,
+  )
+})
