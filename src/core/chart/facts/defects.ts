@@ -142,6 +142,8 @@ export const defects = {
         !readSetting('serviceCIDR'),
     },
   },
+  // Even with CoreDNS disabled, each new leader deletes the user's Deployment kube-system/coredns.
+  'own-coredns-deleted': { since: '0.22.1', fixedIn: ['0.37.9', '0.38.1'], source: 'commit cc630f0f3' },
   // vCluster detects only one IP family of the host cluster, so dual-stack Services fail.
   'single-ip-family': {
     since: '0.24.2',

@@ -45,6 +45,7 @@ export const ruleIds = [
   'coredns-no-kubernetes',
   'coredns-no-service',
   'coredns-no-workload',
+  'coredns-own-deleted',
   'coredns-pending',
   'coredns-port',
   'coredns-priorityclass',

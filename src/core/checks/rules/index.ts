@@ -143,6 +143,7 @@ import { exportedTokenRules } from './access/exported-token.ts'
 import { nonRootRule } from './pods/non-root.ts'
 import { hostLimitRules } from './host-cluster/host-limits.ts'
 import { spreadLabelKeysRule } from './scheduling/spread-label-keys.ts'
+import { ownCorednsDeletedRule } from './dns/own-coredns.ts'
 import { corednsCapabilityRule } from './dns/coredns-capability.ts'
 import { writablePathRules } from './pods/writable-paths.ts'
 
@@ -181,6 +182,7 @@ export const rules: readonly Rule[] = [
   ...corednsOverwriteRules,
   ...corednsPodRules,
   corednsCapabilityRule,
+  ownCorednsDeletedRule,
   controlPlaneAntiAffinityRule,
   ...dataVolumeRules,
   ...databaseOperationRules,
