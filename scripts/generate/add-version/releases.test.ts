@@ -27,10 +27,11 @@ test('an added release leaves every earlier one as it was', async () => {
 })
 
 test.each([
-  ['0.34', '0.34.9', 'v1.34.0'],
+  ['0.34', '0.34.9', 'v1.34.13'],
   ['0.37', '0.37.3', 'v1.34.0'],
-  ['0.37', '0.37.5', 'v1.34.12'],
-  ['0.38', '0.38.1', 'v1.34.12'],
+  ['0.37', '0.37.4', 'v1.34.12'],
+  ['0.37', '0.37.5', 'v1.34.13'],
+  ['0.38', '0.38.1', 'v1.34.13'],
 ])('%s: %s keeps the images back to Kubernetes 1.30, with %s', async (minor, version, tag) => {
   const newest = await loadCatalog(minor)
   if (!newest) throw new Error(`no chart ${minor}`)
