@@ -13,7 +13,9 @@ async function found(rule: Rule): Promise<readonly Finding[]> {
     rule.examples.bad.map(async (example) => {
       const config = buildExampleConfig(rule, example)
       const version = await loadChartOfMinor(config.chart, config.cluster.previous?.chart)
-      return version ? runRules(buildRuleInput(config, version)) : []
+      return version
+        ? runRules(buildRuleInput(config, version, example.today ? { today: example.today } : {}))
+        : []
     }),
   )
   return all.flat().filter((finding) => finding.rule === rule.id)

@@ -82,11 +82,15 @@ async function runExample(rule: DocumentedRule, example: RuleExample): Promise<r
   const runningChartMinor = config.cluster.previous?.chart
   const chart = await loadChartOfMinor(config.chart, runningChartMinor)
   if (!chart) return []
-  // The date is left out, so that every build has the same result.
+  // The current date is left out, so that every build has the same result.
   const { today: _, ...environment } = createCliDeriveOptions()
   // Running only this rule saves time.
   const rulesToRun = rules.filter(({ id }) => id === rule.id)
-  const { findings } = derive(config, chart, { ...environment, rulesToRun })
+  const { findings } = derive(config, chart, {
+    ...environment,
+    rulesToRun,
+    ...(example.today && { today: example.today }),
+  })
   return findings.filter((finding) => finding.rule === rule.id)
 }
 
@@ -96,7 +100,8 @@ async function formatFirstExample(rule: DocumentedRule, kind: 'bad' | 'good'): P
   if (!example) return ''
   const heading = kind === 'bad' ? 'Reported' : 'Not reported'
   const valuesFile = await formatValuesFile(buildExampleConfig(rule, example))
-  return `\n${heading}:\n\n${valuesFile.replaceAll(nonEmptyLineStartPattern, '  ')}`
+  const dateComment = example.today ? `# date: ${example.today}\n` : ''
+  return `\n${heading}:\n\n${(dateComment + valuesFile).replaceAll(nonEmptyLineStartPattern, '  ')}`
 }
 
 /** Formats the values of an example, below comments that describe its circumstances. */

@@ -62,10 +62,13 @@ const certManagerHelp: HelpTable = {
 }
 
 const istioHelp: HelpTable = {
-  '': { title: 'Istio', help: 'Routing through Istio in the host cluster.' },
+  '': {
+    title: 'Istio',
+    help: 'Routing through Istio in the host cluster. Deprecated from 0.38, with no date for its removal.',
+  },
   enabled: {
     title: 'Reuse Istio',
-    help: 'Syncs Istio objects to the host cluster, where Istio must run in ambient mode without DNS capture. Adds a wake-up port to the Service of the API server.',
+    help: 'Syncs Istio objects to the host cluster, where Istio must run in ambient mode without DNS capture. Adds a wake-up port to the Service of the API server. Deprecated from 0.38.',
   },
   sync: { title: 'Sync', help: 'Which Istio objects are synced.' },
   'sync.toHost': {

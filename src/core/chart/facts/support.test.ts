@@ -8,8 +8,9 @@ const readSource = (path: string): string => readFileSync(new URL(path, import.m
 const today = '2026-12-22'
 
 test.each([
-  ['0.38', today, false, 'ending', '2027-02-18'],
-  ['0.38', '2026-11-20', false, 'supported', '2027-02-18'],
+  ['0.38', today, false, 'supported', '2027-05-18'],
+  ['0.38', '2027-05-17', false, 'ending', '2027-05-18'],
+  ['0.38', '2027-05-18', false, 'security', '2027-08-18'],
   ['0.37', today, false, 'security', '2027-03-08'],
   ['0.37', today, true, 'supported', '2027-10-15'],
   ['0.35', today, false, 'ended', '2026-12-16'],
@@ -22,7 +23,7 @@ test.each([
   ['limited, but the only one in support', today, false, true, '0.38', 'new'],
   ['long-term support', today, true, true, '0.37', 'platform'],
   ['for a running cluster', today, false, false, '0.37', null],
-  ['the longest fixes, when all support has ended', '2027-04-01', false, true, '0.38', 'new'],
+  ['the longest fixes, when all support has ended', '2027-06-01', false, true, '0.38', 'new'],
 ])('advises a version: %s', (_, date, hasPlatform, isNew, minor, only) => {
   expect(adviseVersion({ today: date, hasPlatform }, { isNewCluster: isNew })).toMatchObject({
     minor,

@@ -6,6 +6,8 @@ import type { RuleExample, Rule } from './rule.ts'
 // Each rule has examples of what it does and does not report. This file expands such an example into a
 // complete config.
 
+export type ExampleConfig = Config & Pick<RuleExample, 'today'>
+
 /** The host facts if nothing is known about the host cluster. */
 export const emptyHostFacts: HostFacts = {
   platform: null,
@@ -27,7 +29,7 @@ export const emptyHostFacts: HostFacts = {
  * Builds the config for an example. Unless the example names a chart version, it uses the latest one that the
  * rule applies to.
  */
-export function buildExampleConfig(rule: Pick<Rule, 'versions'>, example: RuleExample): Config {
+export function buildExampleConfig(rule: Pick<Rule, 'versions'>, example: RuleExample): ExampleConfig {
   const [newestStableMinor = defaultConfig.chart] = chartMinorsNewestStableFirst
   const factsStatedByUser = { ...defaultConfig.cluster, ...example.cluster }
   const factsFromKubectl = example.host ? { ...emptyHostFacts, ...example.host } : null
@@ -40,5 +42,6 @@ export function buildExampleConfig(rule: Pick<Rule, 'versions'>, example: RuleEx
     host: factsFromKubectl,
     overrides: example.overrides ?? {},
     text: example.text ?? '',
+    ...(example.today && { today: example.today }),
   }
 }

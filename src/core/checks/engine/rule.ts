@@ -151,6 +151,8 @@ export interface RuleExample {
   readonly release?: Partial<Release>
   readonly cluster?: Partial<StatedClusterFacts>
   readonly host?: Partial<HostFacts>
+  /** The date, if the example does not hold on the day on which the support dates were collected. */
+  readonly today?: string
 }
 
 /** One violation of a rule, as the rule's `check` returns it. */

@@ -9,6 +9,7 @@ import { parseMinorNumber } from '../../text/formats/minor.ts'
 import { isObject, type JsonObject } from '../../text/json.ts'
 import { findKubernetesTypeProblems as kubernetes } from '../language/rejected-values.ts'
 import { buildRuleInput } from '../rule-input.ts'
+import type { ExampleConfig } from '../engine/example-config.ts'
 import { runRules } from '../engine/findings.ts'
 import { notSureAnswersToAllQuestions } from '../engine/questions.ts'
 import { rejectedObjectRules } from './manifests/rejected-objects.ts'
@@ -40,24 +41,25 @@ export const fixesOf = (finding: Finding): readonly Fix[] => [
 ]
 
 /** The findings that the user gets. Without answers, some of them would be questions. */
-export const derivedFindings = (config: Config, asked: readonly Rule[]): readonly Finding[] =>
+export const derivedFindings = (config: ExampleConfig, asked: readonly Rule[]): readonly Finding[] =>
   derive(
     { ...config, confirmedChecks: [...config.confirmedChecks, ...notSureAnswersToAllQuestions] },
     versionOf(config),
     {
       findKubernetesRejections: kubernetes,
       rulesToRun: asked,
+      ...(config.today && { today: config.today }),
     },
   ).findings
 
 /** The findings without the slow parts of `derive`. */
-export function quickFindings(config: Config, asked: readonly Rule[]): readonly Finding[] {
+export function quickFindings(config: ExampleConfig, asked: readonly Rule[]): readonly Finding[] {
   const version = versionOf(config)
   return runRules(
     buildRuleInput(
       config,
       version,
-      { findKubernetesRejections: kubernetes },
+      { findKubernetesRejections: kubernetes, ...(config.today && { today: config.today }) },
       renderedWhereUsed(config, version),
     ),
     asked,
