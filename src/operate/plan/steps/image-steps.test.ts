@@ -35,6 +35,7 @@ test.each([
     '0.36.4',
     'The control plane and etcd restart. Kubernetes goes from v1.36.0 to v1.36.6. etcd goes from 3.6.8-0 to 3.6.16-0.',
   ],
+  ['0.36.4', '0.37.7', 'Only the control plane restarts. Kubernetes is unchanged.'],
   [
     '0.37',
     '0.37.95',
