@@ -116,6 +116,8 @@ describe('the host namespace of a mapped Secret', () => {
     { from: '0.37.7', to: '0.37.8', source: 'certs/tls', isNamed: false },
     { from: '0.37.8', to: '0.37.9', source: 'certs/tls', isNamed: true },
     { from: '0.38.0', to: '0.38.1', source: 'certs/*', isNamed: true },
+    { from: '0.36.4', to: '0.38.0', source: 'certs/tls', isNamed: true },
+    { from: '0.37.8', to: '0.38.0', source: 'certs/tls', isNamed: false },
     { from: '0.38.0', to: '0.38.1', source: 'shop/tls', isNamed: false },
     { from: '0.37.9', to: '0.38.1', source: 'certs/tls', isNamed: false },
   ])('$source is in the plan from $from to $to: $isNamed', async ({ from, to, source, isNamed }) => {
