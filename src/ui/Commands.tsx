@@ -86,13 +86,31 @@ export interface ScriptFold {
   readonly title: string
   /** The commands of the script that change something. They stay visible while the script is folded. */
   readonly mutatingCommands: readonly string[]
+  /** Stands for those commands if they are too many. */
+  readonly sentence?: string
+  /** The lines that set a variable, such as `SIZE='20Gi'`. */
+  readonly declarations?: readonly string[]
 }
+
+const renderExcerpt = (caption: string, lines: readonly string[]): React.ReactNode =>
+  lines.length > 0 && (
+    <figure className={styles['excerpt']}>
+      <figcaption>{caption}</figcaption>
+      {lines.map((line, index) => (
+        // A script may run the same command twice.
+        // oxlint-disable-next-line react/no-array-index-key
+        <Fragment key={index}>{renderCode(line)}</Fragment>
+      ))}
+    </figure>
+  )
 
 /** A folded script. Its copy button always copies the whole script. */
 export const FoldedScript = ({
   title,
   text,
   mutatingCommands,
+  sentence,
+  declarations = [],
   note,
 }: FoldedScriptProps): React.JSX.Element => (
   <div className={`${styles['command']} ${styles['script']}`}>
@@ -105,16 +123,9 @@ export const FoldedScript = ({
     <div className={styles['copy']}>
       <CopyButton getText={() => text} contentName={copyButtonAriaLabels.command(title)} />
     </div>
-    {mutatingCommands.length > 0 && (
-      <figure className={styles['excerpt']}>
-        <figcaption>{t`Lines that change something`}</figcaption>
-        {mutatingCommands.map((line, index) => (
-          // A script may run the same command twice.
-          // oxlint-disable-next-line react/no-array-index-key
-          <Fragment key={index}>{renderCode(line)}</Fragment>
-        ))}
-      </figure>
-    )}
+    {renderExcerpt(t`To fill in`, declarations)}
+    {renderExcerpt(t`Lines that change something`, mutatingCommands)}
+    {sentence && <p className={styles['excerpt']}>{sentence}</p>}
     {renderNote(note)}
   </div>
 )

@@ -2,17 +2,23 @@ import { listMutatingCommands } from '../../../core/text/shell/excerpt.ts'
 import type { RunbookBlock, RunbookCommandBlock } from '../../../operate/plan/plan.ts'
 import type { ScriptFold } from '../../../ui/Commands.tsx'
 
-// In Apply and the runbook, a long command (a "script") is folded: the user sees only its title and the lines
-// that change something.
+// In Apply and the runbook, a long command (a "script") is folded: the user sees only its title, and the
+// lines that change something or a sentence in their place.
 
 /** Matches a line such as `SIZE='20Gi'`. The user must fill it in, so it stays visible. */
 const declarationPattern = /^[A-Z_]+='.*/gm
+
+/** Nobody reads a longer excerpt, and it pushes the next step out of view. */
+const maxExcerptLines = 8
 
 /** Returns null if the command is shown in full. */
 export function foldIfLong(command: RunbookCommandBlock, title = command.title): ScriptFold | null {
   if (title === undefined || !isFoldable(command)) return null
   const declarations = command.text.match(declarationPattern) ?? []
-  return { title, mutatingCommands: [...declarations, ...listMutatingCommands(command)] }
+  const mutatingCommands = listMutatingCommands(command)
+  return mutatingCommands.length > maxExcerptLines && command.summary !== undefined
+    ? { title, declarations, mutatingCommands: [], sentence: command.summary }
+    : { title, declarations, mutatingCommands }
 }
 
 /**

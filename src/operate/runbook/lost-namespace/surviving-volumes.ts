@@ -36,6 +36,7 @@ import {
   kubectlWithoutNamespace,
   type RunbookBlock,
   runbookBlock,
+  withSummary,
   buildGetIfExistsCommand,
 } from '../write.ts'
 import { buildNotTerminatingCheck } from './namespace.ts'
@@ -172,10 +173,13 @@ export function buildSwitchVolumesBlock(context: RunbookContext): RunbookBlock {
     ),
     shellCode`echo 'The backing store runs on the chosen volumes.'`,
   )
-  return runbookBlock.titledCommand(
-    t`Switch to the old data`,
-    script,
-    t`You should see "The backing store runs on the chosen volumes". After an error or an interruption, run the block again.`,
+  return withSummary(
+    t`Stops the control plane, moves the claims of the backing store to the chosen volumes, and starts it.`,
+    runbookBlock.titledCommand(
+      t`Switch to the old data`,
+      script,
+      t`You should see "The backing store runs on the chosen volumes". After an error or an interruption, run the block again.`,
+    ),
   )
 }
 

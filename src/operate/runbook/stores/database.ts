@@ -18,7 +18,7 @@ import {
 } from '../../../core/text/shell/compose.ts'
 import { getAtPath } from '../../../core/text/values/tree.ts'
 import type { RunbookContext } from '../runbook-context.ts'
-import { type RunbookBlock, runbookBlock } from '../write.ts'
+import { type RunbookBlock, runbookBlock, withSummary } from '../write.ts'
 import {
   type BackupProcedures,
   buildBackupNamePrompt,
@@ -207,10 +207,13 @@ export const databaseProcedures: BackupProcedures = {
     return [
       buildUserPrompt(),
       buildBackupNamePrompt(),
-      runbookBlock.titledCommand(
-        t`Replace the database with the dump`,
-        prependDryRun(context, runWithWorkFolder(...commands)),
-        `${t`This also replaces the tables of other virtual clusters in the same database.`} ${formatRestoreRetryNote()}`,
+      withSummary(
+        t`Stops the control plane, loads the dump, and starts the control plane.`,
+        runbookBlock.titledCommand(
+          t`Replace the database with the dump`,
+          prependDryRun(context, runWithWorkFolder(...commands)),
+          `${t`This also replaces the tables of other virtual clusters in the same database.`} ${formatRestoreRetryNote()}`,
+        ),
       ),
     ]
   },

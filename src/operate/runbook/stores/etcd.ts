@@ -18,7 +18,7 @@ import {
   type NamedWorkload,
   type RunbookContext,
 } from '../runbook-context.ts'
-import { type RunbookBlock, runbookBlock } from '../write.ts'
+import { type RunbookBlock, runbookBlock, withSummary } from '../write.ts'
 import {
   wrapWithEtcdConnection,
   getDeployedEtcdAccess,
@@ -179,10 +179,13 @@ export function buildDeployedRestoreBlocks(context: RunbookContext): readonly Ru
     ...buildStartControlPlaneAfterRestore(context),
   )
   return [
-    runbookBlock.titledCommand(
-      t`Stop etcd, replace its data with the snapshot, and start it`,
-      prependDryRun(context, restoreScript, [restore.dryRun], listNamedWorkloads(context)),
-      `${t`A damaged file changes nothing. The previous data stays on each volume, which needs space for both.`} ${formatRestoreRetryNote()}`,
+    withSummary(
+      t`Stops the control plane and etcd, restores the snapshot on the volume of each member, and starts both.`,
+      runbookBlock.titledCommand(
+        t`Stop etcd, replace its data with the snapshot, and start it`,
+        prependDryRun(context, restoreScript, [restore.dryRun], listNamedWorkloads(context)),
+        `${t`A damaged file changes nothing. The previous data stays on each volume, which needs space for both.`} ${formatRestoreRetryNote()}`,
+      ),
     ),
   ]
 }

@@ -3,7 +3,7 @@ import { removeWorkFolder, runWithWorkFolder } from '../../../core/text/shell/ba
 import type { PrintedCommand } from '../../../core/text/shell/command.ts'
 import { buildFailFastSubshell } from '../../../core/text/shell/compose.ts'
 import type { RunbookContext } from '../runbook-context.ts'
-import { type RunbookBlock, runbookBlock } from '../write.ts'
+import { type RunbookBlock, runbookBlock, withSummary } from '../write.ts'
 import { prependDryRun } from './dry-run/dry-run.ts'
 import { buildBackupNamePrompt } from './procedure.ts'
 import {
@@ -46,23 +46,30 @@ function buildCheckAndStopBlocks(
     ...buildStopForRestore(context, { claims, onExit }),
     beginDataChange,
   ]
+  const summary = t`Stops the control plane, and keeps it from starting. It changes no data.`
   const note = t`Continue only when this succeeds.`
   if (checks.length === 0) {
     return [
       runbookBlock.introduction(t`Make sure that the backup is complete, then stop the control plane:`),
-      runbookBlock.titledCommand(
-        t`Stop the control plane`,
-        prependDryRun(context, buildFailFastSubshell(...buildStopCommands())),
-        note,
+      withSummary(
+        summary,
+        runbookBlock.titledCommand(
+          t`Stop the control plane`,
+          prependDryRun(context, buildFailFastSubshell(...buildStopCommands())),
+          note,
+        ),
       ),
     ]
   }
   return [
     buildBackupNamePrompt(),
-    runbookBlock.titledCommand(
-      t`Check the backup, and stop the control plane`,
-      prependDryRun(context, runWithWorkFolder(...checks, ...buildStopCommands(removeWorkFolder))),
-      note,
+    withSummary(
+      summary,
+      runbookBlock.titledCommand(
+        t`Check the backup, and stop the control plane`,
+        prependDryRun(context, runWithWorkFolder(...checks, ...buildStopCommands(removeWorkFolder))),
+        note,
+      ),
     ),
   ]
 }

@@ -15,7 +15,7 @@ import {
   shellCode,
 } from '../../../core/text/shell/compose.ts'
 import { isEffectiveSettingTrue, readObjectName, type RunbookContext } from '../runbook-context.ts'
-import { kubectl, type RunbookBlock, runbookBlock, buildGetIfExistsCommand } from '../write.ts'
+import { kubectl, type RunbookBlock, runbookBlock, withSummary, buildGetIfExistsCommand } from '../write.ts'
 import {
   type BackupProcedures,
   backupToRestoreVariable,
@@ -71,10 +71,13 @@ export const snapshotProcedures: BackupProcedures = {
     runbookBlock.warning(describeCheckLimits(context)),
     ...buildBlockedPortsWarning(context),
     buildSnapshotAddressPrompt(),
-    runbookBlock.titledCommand(
-      t`Replace all data with the snapshot`,
-      buildRestoreScript(context),
-      describeCliRestoreResult(),
+    withSummary(
+      t`Stops the control plane, restores the snapshot, and starts the control plane.`,
+      runbookBlock.titledCommand(
+        t`Replace all data with the snapshot`,
+        buildRestoreScript(context),
+        describeCliRestoreResult(),
+      ),
     ),
     ...runbookBlock.list(explainRestoreErrors(context)),
   ],

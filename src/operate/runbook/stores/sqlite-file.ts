@@ -14,7 +14,7 @@ import {
   shellCode,
 } from '../../../core/text/shell/compose.ts'
 import type { RunbookContext } from '../runbook-context.ts'
-import { kubectl, type RunbookBlock, runbookBlock, buildGetIfExistsCommand } from '../write.ts'
+import { kubectl, type RunbookBlock, runbookBlock, withSummary, buildGetIfExistsCommand } from '../write.ts'
 import { sqliteFolder } from './damaged-database.ts'
 import { buildHelperPod } from './helper-pod.ts'
 import {
@@ -97,10 +97,13 @@ export function buildSqliteFileRestoreBlocks(context: RunbookContext): readonly 
     runbookBlock.text(
       t`It first checks that the file is complete, but cannot detect a corrupt object. It then copies the file to the volume, which needs free space for three times the unpacked backup. If it stops up to here, no data has changed, and a control plane that was ready starts again.`,
     ),
-    runbookBlock.titledCommand(
-      t`Replace all data with the backup file`,
-      prependDryRun(context, script, dryRuns),
-      describeCliRestoreResult(),
+    withSummary(
+      t`Stops the control plane, copies the file to its volume, restores it, and starts the control plane.`,
+      runbookBlock.titledCommand(
+        t`Replace all data with the backup file`,
+        prependDryRun(context, script, dryRuns),
+        describeCliRestoreResult(),
+      ),
     ),
   ]
 }

@@ -15,7 +15,7 @@ import {
 import type { JsonObject } from '../../../core/text/json.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import { readObjectName, type RunbookContext } from '../runbook-context.ts'
-import { buildGetIfExistsCommand, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
+import { buildGetIfExistsCommand, kubectl, type RunbookBlock, runbookBlock, withSummary } from '../write.ts'
 import {
   type BackupProcedures,
   buildBackupNamePrompt,
@@ -145,10 +145,13 @@ function buildRestoreBlocks(context: RunbookContext): readonly RunbookBlock[] {
   return [
     runbookBlock.warning(t`This deletes the volumes with the current data.`),
     buildBackupNamePrompt(),
-    runbookBlock.titledCommand(
-      t`Replace the volumes with their snapshots`,
-      prependDryRun(context, restoreScript, [{ commands: [dryRunLoop] }]),
-      formatRestoreRetryNote(),
+    withSummary(
+      t`Stops the control plane, deletes its volume claims, creates them from the snapshots, and starts it.`,
+      runbookBlock.titledCommand(
+        t`Replace the volumes with their snapshots`,
+        prependDryRun(context, restoreScript, [{ commands: [dryRunLoop] }]),
+        formatRestoreRetryNote(),
+      ),
     ),
   ]
 }
