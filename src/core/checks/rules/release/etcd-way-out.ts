@@ -5,12 +5,14 @@ import { getAtPath, isPathPrefix, isSameJson } from '../../../text/values/tree.t
 import type { RawFinding, RuleContext } from '../../engine/rule.ts'
 
 // No upgrade can change the members, the storage class or the placement of a running deployed etcd. So its
-// warnings name the rebuild or a second cluster instead of a fix, which would only give an error.
+// warnings name the rebuild or a second cluster instead of a fix, which would only give an error. The class
+// of the control plane's own volume cannot change either, and has no rebuild.
 
 const deployedEtcdPath = ['controlPlane', 'backingStore', 'etcd', 'deploy']
+const ownVolumePath = ['controlPlane', 'statefulSet', 'persistence']
 
 /**
- * Adds one sentence if the running etcd has the fault too, or may have it.
+ * Adds one sentence if the running cluster has the fault too, or may have it.
  * @param isPlacement a plain upgrade is enough if the volumes happen to be in the right places
  */
 export function addEtcdWayOut(
@@ -20,9 +22,10 @@ export function addEtcdWayOut(
 ): RawFinding {
   const { runningCluster, release, values, topology, isInWebPage } = context
   const [path = []] = finding.paths
-  if (topology.store !== 'deployed-etcd' || !isPathPrefix(deployedEtcdPath, path)) return finding
+  const isOfEtcd = topology.store === 'deployed-etcd' && isPathPrefix(deployedEtcdPath, path)
+  if (!isOfEtcd && !isPathPrefix(ownVolumePath, path)) return finding
   const isFaultRunning = runningCluster
-    ? runningCluster.topology.store === 'deployed-etcd' &&
+    ? runningCluster.topology.store === topology.store &&
       isSameJson(getAtPath(runningCluster.values, path) ?? null, getAtPath(values, path) ?? null)
     : release.isUpgrade
   if (!isFaultRunning) return finding
@@ -31,7 +34,7 @@ export function addEtcdWayOut(
     message: `${finding.message} ${wayOut}`,
     namesWayOut: true,
   })
-  if (isRebuildPossible(context))
+  if (isOfEtcd && isRebuildPossible(context))
     return addWayOut(
       runningCluster && isInWebPage ? describeWayToApply(isPlacement) : describeWayToPlan(isPlacement),
     )
