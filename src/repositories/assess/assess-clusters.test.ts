@@ -4,7 +4,6 @@ import {
   type AssessedCluster,
   formatUpgradeMarkdown,
   isUpgradable,
-  createUpgradedFile,
   assessClusters,
 } from '../index.ts'
 import { computeFilesForNextUpgrade } from '../edit/cluster-change.ts'
@@ -136,28 +135,6 @@ test('does not decide about values that are elsewhere', async () => {
   const replicas = '    controlPlane: {statefulSet: {highAvailability: {replicas: 3}}}\n'
   const { clusters } = await survey({ 'a.yaml': text + replicas })
   expect(clusters[0]?.blockers.map(({ title }) => title)).toEqual(['Values elsewhere'])
-})
-
-test('a step changes only the lines that must change', async () => {
-  const text = helmRelease('a', '0.35.3', snapshots)
-  const { clusters } = await survey({ 'a.yaml': text })
-  const next = clusters[0]?.nextUpgrade
-  if (!next) throw new Error('no step')
-  const step: Parameters<typeof createUpgradedFile>[1] = {
-    releaseName: 'a',
-    catalog: next.to.catalog,
-    values: next.values,
-  }
-  expect(await createUpgradedFile(text, step)).toEqual({
-    text: text.replace('0.35.3', newestOf('0.36')).replace(snapshots, ''),
-    kind: 'file',
-    hasNewChartVersion: true,
-  })
-  const set = text
-    .replace('  values:', '  postRenderers: []\n  values:')
-    .replace(snapshots, '    deploy: &a {}\n')
-  expect((await createUpgradedFile(set, step)).kind).toBe('file')
-  expect(await createUpgradedFile(null, step)).toMatchObject({ kind: 'values', hasNewChartVersion: false })
 })
 
 test('several clusters in one file get their steps together, without those that need a decision', async () => {

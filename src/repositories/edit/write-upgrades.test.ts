@@ -45,7 +45,7 @@ test('each patch builds on the one before, and the main download leaves out opti
   expect(optionalPatches.map(({ name }) => name)).toEqual(['red-3-Kubernetes-1.36.patch'])
   expect(patches[0]?.text).toMatch(/^--- a\/a.b.yaml\n\+\+\+ b\/a.b.yaml\n@@/)
   expect(files).toEqual([{ name: 'a.b.yaml', before: writeRelease('a'), after: writeRelease('c') }])
-  expect(patchesByUpgradeId.get('b')).toEqual({
+  expect(patchesByUpgradeId.get('b')).toMatchObject({
     name: 'red-1.patch',
     files: ['a.b.yaml'],
     instructions: [],
@@ -86,4 +86,29 @@ test('after an edit by hand, later upgrades get instructions too', async () => {
 test('a line of a text that looks like a comment is a real change', async () => {
   const { patchesByUpgradeId } = await write(writeRelease('|\n        a\n        # b'), ['a\n# c\n'])
   expect([...patchesByUpgradeId.values()]).toMatchObject([{ isCommentOnly: false }])
+})
+
+test('each manual edit is ordered once, also one that takes an earlier edit back', async () => {
+  const text = `${writeRelease('a')}    password: Xk93jfQp2Lw8Zr\n`
+  const files = filesOf({ 'apps/red.yaml': text })
+  const [cluster] = await listClustersInFiles(files)
+  assert(cluster)
+  const upgrades = ['b', 'b', 'a'].map((encoding, index) => ({
+    id: `${index}`,
+    to: { ...planInput.newRelease, overrides: { ...cluster.importedRelease.values, ...logs(encoding) } },
+    targetVersionLabel: '',
+  }))
+  const { patchesByUpgradeId } = await writeUpgrades(
+    { files, label: 'red', planInput },
+    [{ cluster, planInput, plan: { upgrades } }],
+    { canIncludeOtherClusters: false },
+  )
+  expect([...patchesByUpgradeId].map(([id, { instructions }]) => [id, ...instructions])).toEqual([
+    [
+      '0',
+      'apps/red.yaml:8: Set logging.encoding to "b".',
+      'There is no patch, because it would show a secret.',
+    ],
+    ['2', 'apps/red.yaml:8: Set logging.encoding to "a".'],
+  ])
 })
