@@ -14,7 +14,9 @@ test.each(['helm', 'argo-cd', 'flux', 'terraform'] as const)(
     const steps = stepsForDisplay.filter(({ isOptional }) => !isOptional)
     expect(steps.map(({ id }) => id)).toEqual(['check', 'upgrade', 'verify', 'roll-back'])
     expect(JSON.stringify(steps)).not.toMatch(/Pause |suspend|replicas=0/)
-    expect(JSON.stringify(blocksOfStep({ steps }, 'verify'))).toMatch(/Check which version.*rollout status/)
+    expect(JSON.stringify(blocksOfStep({ steps }, 'verify'))).toMatch(
+      /Check which (?:version|values).*rollout status/,
+    )
   },
 )
 

@@ -1,4 +1,5 @@
 import { t } from '../../i18n/index.ts'
+import { describeMissingProof } from '../runbook/installers.ts'
 import type { RenderedRelease } from '../../core/cluster/changes/rendered-release.ts'
 import { buildDockerDriverCommand } from '../../core/exchange/installers/docker/commands.ts'
 import {
@@ -88,7 +89,7 @@ export function buildHostlessApplyBlocks(
     runbookBlock.titledCommand(
       t`Check the service and its nodes`,
       buildHealthCheckCommands(input),
-      t`You should see the same result as before.`,
+      `${describeMissingProof()} ${t`You should see the same result as before.`}`,
     ),
   ]
 }

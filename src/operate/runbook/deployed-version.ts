@@ -31,6 +31,8 @@ export interface DeploymentGoal {
   readonly isPatchUpgrade?: boolean
   /** The tag of the Kubernetes image, if the change upgrades Kubernetes and keeps the chart. */
   readonly kubernetesTag?: ShellWord | undefined
+  /** The chart's hash of the new values, if only they change. */
+  readonly configHash?: string | undefined
 }
 
 /** An object whose label `chart` shows the chart version. */
@@ -45,6 +47,8 @@ interface ExpectedField {
   readonly kindAndName: string
   readonly jsonPath: string
   readonly pattern: ShellWord
+  /** What the command says if it does not match. */
+  readonly mismatch?: string
 }
 
 /** Matches `0.36.1` in `vcluster-0.36.1`, and versions such as `0.37.0-rc.1`. */
@@ -60,10 +64,17 @@ export function buildVersionCheckBlocks(
   laterCommands: readonly PrintedCommand[],
   expectedResult: string,
 ): readonly RunbookBlock[] {
-  const commands = [...buildChartVersionCheck(goal), ...buildKubernetesTagCheck(goal), ...laterCommands]
+  const commands = [
+    ...buildChartVersionCheck(goal),
+    ...buildKubernetesTagCheck(goal),
+    ...buildConfigHashCheck(goal),
+    ...laterCommands,
+  ]
   return [
     runbookBlock.introduction(
-      t`Check which version runs, and repeat this while the deployment is under way:`,
+      goal.configHash === undefined
+        ? t`Check which version runs, and repeat this while the deployment is under way:`
+        : t`Check which values run, and repeat this while the deployment is under way:`,
     ),
     runbookBlock.command(commands, expectedResult),
   ]
@@ -126,10 +137,26 @@ function buildKubernetesTagCheck(goal: DeploymentGoal): readonly PrintedCommand[
   })
 }
 
+export const configHashPath = '.spec.template.metadata.annotations.vClusterConfigHash'
+export const configHashMismatch = 'not deployed yet, or with other values'
+
+/** The chart hashes all values. A plan is shared, so it has only the start of that hash. */
+export const shortenConfigHash = (hash: string): string => hash.slice(0, 8)
+
+function buildConfigHashCheck({ contextAfterChange, configHash }: DeploymentGoal): readonly PrintedCommand[] {
+  if (configHash === undefined) return []
+  return buildFieldCheck(contextAfterChange, {
+    kindAndName: contextAfterChange.controlPlane.kindAndName,
+    jsonPath: configHashPath,
+    pattern: `^${shortenConfigHash(configHash)}`,
+    mismatch: `${configHashMismatch}.`,
+  })
+}
+
 /** Builds commands that print the field, and fail unless it matches the pattern. */
 function buildFieldCheck(
   context: RunbookContext,
-  { kindAndName, jsonPath, pattern }: ExpectedField,
+  { kindAndName, jsonPath, pattern, mismatch = 'the wanted version is not deployed.' }: ExpectedField,
 ): readonly PrintedCommand[] {
   const readFieldCommand = kubectl(context, 'get', kindAndName, ['--output', `jsonpath={${jsonPath}}`])
   const printFieldCommand = shellCode`echo "$deployed"`
@@ -137,6 +164,6 @@ function buildFieldCheck(
   return [
     assignShellVariable('deployed', readFieldCommand),
     // If the field does not match, the assertion prints the field and then the message.
-    buildShellAssertion(matchCommand, 'the wanted version is not deployed.', printFieldCommand),
+    buildShellAssertion(matchCommand, mismatch, printFieldCommand),
   ]
 }

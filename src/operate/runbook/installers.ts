@@ -5,7 +5,7 @@ import { type InstallerStep, isUndoneByGitOps } from '../../core/exchange/instal
 import { toChartWithRepositoryUrl } from '../../core/exchange/installers/shared/own-registry.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { type PrintedCommand, commandAfterDoubleDash, type ShellWord } from '../../core/text/shell/command.ts'
-import { buildVersionCheckBlocks, type DeploymentGoal } from './deployed-version.ts'
+import { buildVersionCheckBlocks, configHashMismatch, type DeploymentGoal } from './deployed-version.ts'
 import type { NamedWorkload, RunbookContext } from './runbook-context.ts'
 import { buildWaitForRolloutCommand } from './stores/procedure.ts'
 import {
@@ -44,23 +44,32 @@ export interface ChangeToApply extends DeploymentGoal {
    * deployed.
    */
   readonly shouldCheckPodAge?: boolean
+  /** The check passes with the old values too. */
+  readonly lacksProof?: boolean
   /** The objects that are no longer rendered. */
   readonly obsoleteObjects?: readonly JsonObject[] | undefined
 }
 
 /** Returns the instructions that apply a change, and prove that the expected version runs and works. */
 export function buildApplyAndVerifyBlocks(change: ChangeToApply): readonly RunbookBlock[] {
-  // A rejected upgrade may have changed the workload, but not all other objects, and so can look healthy. The
-  // user is therefore also told to continue only if the deployment had no error.
-  const expectedResult = change.shouldCheckPodAge
-    ? t`You should see the namespaces of the virtual cluster. Stop here if you do not, if the deployment had an error, or if AGE shows that the pods were not replaced.`
-    : t`You should see the namespaces of the virtual cluster. Stop here if you do not, or if the deployment had an error.`
+  const checkCommands = buildHealthCheckCommands(change)
   return [
     ...buildInstallerApplyBlocks(change),
-    ...buildVersionCheckBlocks(change, buildHealthCheckCommands(change), expectedResult).map(
-      markAsCheckpoint,
-    ),
+    ...buildVersionCheckBlocks(change, checkCommands, describeExpectedResult(change)).map(markAsCheckpoint),
   ]
+}
+
+export const describeMissingProof = (): string => t`This check cannot tell whether the change has arrived.`
+
+function describeExpectedResult({ shouldCheckPodAge, configHash, lacksProof }: ChangeToApply): string {
+  // A rejected upgrade may have changed the workload, but not all other objects, and so can look healthy. The
+  // user is therefore also told to continue only if the deployment had no error.
+  if (configHash !== undefined)
+    return t`If it says "${configHashMismatch}", do not go back: wait, or compare the deployed values with yours. Otherwise, you should see the namespaces of the virtual cluster. Stop here if you do not, or if the deployment had an error.`
+  const result = shouldCheckPodAge
+    ? t`You should see the namespaces of the virtual cluster. Stop here if you do not, if the deployment had an error, or if AGE shows that the pods were not replaced.`
+    : t`You should see the namespaces of the virtual cluster. Stop here if you do not, or if the deployment had an error.`
+  return lacksProof ? `${describeMissingProof()} ${result}` : result
 }
 
 /**

@@ -212,6 +212,7 @@ export function buildRemoveMigrationFlagBlocks({
       valuesFile,
       isInstallerPaused: false,
       shouldCheckPodAge: true,
+      lacksProof: true,
       obsoleteObjects: etcdObjects,
     }),
   ]

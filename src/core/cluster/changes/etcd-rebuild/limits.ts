@@ -29,10 +29,15 @@ export const lastRebuiltEtcdMinor = 6
 export const canRebuildEtcd = (...input: Parameters<typeof listRebuildLimits>): boolean =>
   listRebuildLimits(...input).length === 0
 
-export function listRebuildLimits(
+/** Checks whether the installer gives the control plane the hash of the values that we render. */
+export const canPredictConfigHash = (...input: Parameters<typeof listHashLimits>): boolean =>
+  listHashLimits(...input).length === 0
+
+/** The rebuild tells the old and the new values apart by their hash. */
+function listHashLimits(
   release: Release,
   installer: InstallerDetails,
-  { kubeVersion, gitChart = installer.gitChart }: Config['cluster'],
+  { gitChart = installer.gitChart }: Config['cluster'],
 ): readonly string[] {
   const { chartVersion } = release.catalog
   const limits: string[] = []
@@ -59,7 +64,16 @@ export function listRebuildLimits(
       t`We have not seen chart ${chartVersion}, so the rebuild needs its package (--charts on the command line).`,
     )
   if (hasDefect(chartVersion, 'hash-of-private-nodes-only')) limits.push(describeUselessHash())
-  if (isOlderKubernetesVersion(kubeVersion, firstKubeVersionWithGates))
+  return limits
+}
+
+export function listRebuildLimits(
+  release: Release,
+  installer: InstallerDetails,
+  cluster: Config['cluster'],
+): readonly string[] {
+  const limits = [...listHashLimits(release, installer, cluster)]
+  if (isOlderKubernetesVersion(cluster.kubeVersion, firstKubeVersionWithGates))
     limits.push(t`The rebuild needs Kubernetes ${firstKubeVersionWithGates} or later on the host cluster.`)
   if ((parseMinorNumber(readEtcdTag(release)) ?? 0) > lastRebuiltEtcdMinor)
     limits.push(t`The rebuild cannot verify the data of etcd 3.7 or later.`)

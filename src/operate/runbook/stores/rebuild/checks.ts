@@ -9,6 +9,7 @@ import {
   shellCode,
 } from '../../../../core/text/shell/compose.ts'
 import { read } from '../../../../core/text/values/tree.ts'
+import { configHashPath, shortenConfigHash } from '../../deployed-version.ts'
 import type { NamedWorkload, RunbookContext } from '../../runbook-context.ts'
 import { buildGetIfExistsCommand, kubectl, kubectlWithoutNamespace } from '../../write.ts'
 import { findBackupCronJob } from '../backup-job.ts'
@@ -28,14 +29,13 @@ export const testFound = (pattern: string): PrintedCommand =>
 export const assertFound = (negation: '' | '!', pattern: string, reason: string): PrintedCommand =>
   buildShellAssertion(negation ? shellCode`! ${testFound(pattern)}` : testFound(pattern), reason)
 
-/** The chart hashes all values. A plan is shared, so it has only the start of that hash. */
 export const getShortHash = ({ view }: RunbookContext): string =>
-  readConfigHash(view.manifests)?.slice(0, 8) ?? ''
+  shortenConfigHash(readConfigHash(view.manifests) ?? '')
 
 export const getChartLabel = ({ controlPlane }: RunbookContext): string =>
   read.scalarAsString(controlPlane.object, ['metadata', 'labels', 'chart'])
 
-export const hashField = '{.spec.template.metadata.annotations.vClusterConfigHash}'
+export const hashField = `{${configHashPath}}`
 
 /** For `$found` with manifests as YAML. */
 export const testHashInManifests = (context: RunbookContext): PrintedCommand =>
