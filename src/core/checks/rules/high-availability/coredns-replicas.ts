@@ -6,6 +6,7 @@ import {
 } from '../../../cluster/topology/scheduling/scheduling.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject } from '../../../text/json.ts'
+import { read, splitDottedPath } from '../../../text/values/tree.ts'
 import { chooseSharedNodeTitleField } from '../scheduling/antiaffinity.ts'
 import { runsPods, corednsExample } from '../dns/coredns.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -18,6 +19,7 @@ import { survivesNodeFailure, describeNodeSharing } from '../scheduling/worst-pl
 // different nodes.
 
 const corednsManual = 'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx'
+const autoscalingPath = splitDottedPath('controlPlane.coredns.deployment.autoscaling.enabled')
 
 // The examples share these settings.
 const threeReplicaControlPlane = {
@@ -84,6 +86,8 @@ export const corednsReplicaRules: readonly Rule[] = [
       const { controlPlaneReplicas } = context.topology
       const coredns = findCorednsWorkload(context)
       if (coredns?.replicas !== 1 || controlPlaneReplicas <= 1) return []
+      // An autoscaler sets the number of pods instead of `replicas`.
+      if (read.isTrue(context.values, autoscalingPath)) return []
       // If tenants cannot run pods, nothing uses the DNS of the virtual cluster.
       const canTenantsRunPods = runsPods(context.values)
       if (!canTenantsRunPods) return []
@@ -109,6 +113,7 @@ export const corednsReplicaRules: readonly Rule[] = [
       good: [
         corednsExample({ deployment: { replicas: 2 } }, threeReplicaControlPlane),
         corednsExample({ embedded: true }, threeReplicaControlPlane),
+        corednsExample({ deployment: { autoscaling: { enabled: true } } }, threeReplicaControlPlane),
         {},
       ],
     },
