@@ -4,6 +4,7 @@ import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { formatCommandText, type ShellOption } from '../../text/shell/command.ts'
 import { formatEnsureNamespaceCommand } from '../../text/shell/ensure-namespace.ts'
+import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { findEnabledSleepSection } from '../topology/sleep.ts'
 import { type HostCheck, buildClusterObjectCheck, buildNamespacedObjectCheck } from './check.ts'
@@ -45,6 +46,8 @@ export function listReferencedHostObjectChecks(values: JsonObject, release: Rele
   return [...syncedObjectChecks, ...serviceChecks, ...platformKeyChecks]
 }
 
+const unknownNamespace = 'MAPPED_NAMESPACE'
+
 /**
  * From 0.37.9 and 0.38.1, the chart puts a Role and a RoleBinding into each host namespace from which Secrets
  * or ConfigMaps are synced. It does not create these namespaces, so the installation fails without them.
@@ -56,7 +59,10 @@ export function listMappedNamespaceChecks(
   return manifests
     .filter(({ source, object }) => source === 'templates/fromhost-rbac.yaml' && object?.['kind'] === 'Role')
     .map(({ object }) => read.scalarAsString(object, ['metadata', 'namespace']))
-    .filter((namespace) => namespace !== release.namespace && objectNamePattern.test(namespace))
+    .filter((namespace) => namespace !== release.namespace)
+    // Another tool fills in a variable, so the user must do the same in the commands.
+    .map((namespace) => (hasExternalPlaceholder(namespace) ? unknownNamespace : namespace))
+    .filter((namespace) => namespace === unknownNamespace || objectNamePattern.test(namespace))
     .map((namespace) => ({
       ...buildClusterObjectCheck('Namespace', namespace),
       // With the ID of the plain check, a plan would assume that the running release needs the same.

@@ -83,7 +83,7 @@ function looksLikeChosenPassword(text: string): boolean {
 
 /** Their digits would not pass as parts of a name. */
 const amountPatterns = [
-  /^(?:\d{1,5}(?:\.\d{1,3})?|\d{1,3}0{3,9})(?:[KMGT]i?B?|ms|[smhd%])?$/,
+  /^(?:\d{1,5}(?:\.\d{1,3})?|\d{1,3}0{3,9})(?:[KMGT]i?B?|ms|[smhd%]|(?:sec|min|hour|day)s?)?$/,
   /^(?:\d{1,4}[hms]){2,3}$/,
 ]
 
