@@ -49,7 +49,14 @@ const forwarding = { forwardCallerIdentity: { enabled: true } }
 const noLeaseQuota = {
   'policies.resourceQuota': { enabled: true, quota: { 'count/leases.coordination.k8s.io': 0 } },
 }
-const noLeaseRights = { 'rbac.role.overwriteRules': [{ apiGroups: [''], resources: ['pods'], verbs: ['*'] }] }
+const leaseRule = (verbs: string[]) => ({ apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs })
+const otherRule = {
+  apiGroups: ['', 'apps', 'discovery.k8s.io', 'events.k8s.io'],
+  resources: ['*'],
+  verbs: ['*'],
+}
+const ownRules = (...rules: JsonObject[]) => ({ 'rbac.role.overwriteRules': [otherRule, ...rules] })
+const shortLease = { 'controlPlane.statefulSet.highAvailability.leaseDuration': 30 }
 
 test.each<[chart: string, settings: JsonObject, ...errors: string[]]>([
   ['0.36.1', snapshotPatch, 'volume-snapshot-keys-removed volumeSnapshotClasses'],
@@ -78,9 +85,40 @@ test.each<[chart: string, settings: JsonObject, ...errors: string[]]>([
   ['0.38.1', proxied(forwarding, 'b.example.com/v2')],
   ['0.37.9', kubernetes137, 'k8s-controller-removed tag'],
   ['0.38.1', kubernetes137, 'k8s-controller-removed tag'],
-  ['0.38.1', { ...noLeaseQuota, ...noLeaseRights }],
+  ['0.38.1', { ...noLeaseQuota, ...ownRules() }],
+  [
+    '0.38.1',
+    { ...noLeaseQuota, ...ownRules(leaseRule(['*'])) },
+    'quota-too-small count/leases.coordination.k8s.io',
+  ],
+  ['0.38.1', { ...shortLease, ...ownRules(leaseRule(['list'])) }],
+  [
+    '0.38.1',
+    { ...shortLease, ...ownRules(), 'rbac.clusterRole.extraRules': [leaseRule(['*'])] },
+    'ha-lease-order leaseDuration',
+  ],
 ])('%s with %j', async (chart, settings, ...errors) => {
   expect(await listErrors(chart, settings)).toEqual(errors)
+})
+
+test.each([
+  { chart: '0.37.7', verbs: ['get'], isReported: true },
+  { chart: '0.37.6', verbs: ['get'], isReported: false },
+  { chart: '0.37.7', verbs: ['list'], isReported: false },
+  { chart: '0.37.7', verbs: ['get', 'create', 'update'], isReported: false },
+])(
+  'one replica of $chart that may $verbs Leases never leads: $isReported',
+  async ({ chart, verbs, isReported }) => {
+    const { out } = await tryRun(['lint', 'v.yaml', '--chart', chart], {
+      'v.yaml': toFile(ownRules(leaseRule(verbs))),
+    })
+    expect(out.includes('ha-role-disabled')).toBe(isReported)
+  },
+)
+
+test('an invalid duration is quoted, and not taken for a secret', async () => {
+  const { out } = await tryRun(['lint', 'v.yaml'], { 'v.yaml': toFile(defrag('15min')) })
+  expect(out).toContain('"15min" is not a valid duration')
 })
 
 test.each([
@@ -118,6 +156,7 @@ describe('the host namespace of a mapped Secret', () => {
     { from: '0.38.0', to: '0.38.1', source: 'certs/*', isNamed: true },
     { from: '0.36.4', to: '0.38.0', source: 'certs/tls', isNamed: true },
     { from: '0.37.8', to: '0.38.0', source: 'certs/tls', isNamed: false },
+    { from: '0.38.0', to: '0.38.1', source: '${NS}/tls', isNamed: true },
     { from: '0.38.0', to: '0.38.1', source: 'shop/tls', isNamed: false },
     { from: '0.37.9', to: '0.38.1', source: 'certs/tls', isNamed: false },
   ])('$source is in the plan from $from to $to: $isNamed', async ({ from, to, source, isNamed }) => {

@@ -102,7 +102,7 @@ function needsRender({ overrides, release, cluster, host }: Config): boolean {
   if (cluster.previous || cluster.tool === 'flux' || host) return true
   if (ofObjects.has(JSON.stringify(overrides))) return true
   return (
-    /:null|"dataVolume"|"exportKubeConfig".*"namespace"|\{\{ fail |\(lookup /.test(
+    /:null|"dataVolume"|"overwriteRules"|"exportKubeConfig".*"namespace"|\{\{ fail |\(lookup /.test(
       JSON.stringify(overrides),
     ) || (release.name + release.namespace).length >= 57
   )

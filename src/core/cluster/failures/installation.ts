@@ -146,7 +146,7 @@ export function buildInstallationModel(
     addsNodes: hasAutomaticNodeProvisioning(hostConfig.host),
     dns: dnsLocation,
     lease: readLeaseSettings(effectiveValues),
-    doesSinglePodElect: takesLease(1, chartVersion, effectiveValues),
+    doesSinglePodElect: takesLease(1, chartVersion, manifests),
     isLeaseReleased: releasesLeaseOnStop(chartVersion),
     hasPrivateNodes: hasPrivateNodes(effectiveValues),
     hasOversizedNodeAffinity: presentWorkloads.some(({ podSpec }) => isNodeAffinityTooLarge(podSpec)),

@@ -229,8 +229,9 @@ export const leaderElectionRules: readonly Rule[] = [
 
 function onlyWithElection(check: Rule['check']): Rule['check'] {
   return (context) => {
-    const { topology, catalog, values } = context
-    return takesLease(topology.controlPlaneReplicas, catalog.chartVersion, values) ? check(context) : []
+    const { topology, catalog, renderedChart } = context
+    const manifests = renderedChart?.manifests ?? []
+    return takesLease(topology.controlPlaneReplicas, catalog.chartVersion, manifests) ? check(context) : []
   }
 }
 

@@ -1,5 +1,5 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
-import { ownRulesOmitLeases } from '../../../cluster/topology/leader-election.ts'
+import { deniesLeadership, takesLease } from '../../../cluster/topology/leader-election.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { storeDisplayNames } from '../../../cluster/topology/stores.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
@@ -269,16 +269,19 @@ function reportSingleReplicaAndMember({ topology, runningCluster }: RuleContext)
 }
 
 /** Reports a control plane that cannot run without a Lease, but whose Role gives no access to Leases. */
-function checkLeaseAccess({ values, topology }: RuleContext): readonly RawFinding[] {
-  const needsLease = topology.controlPlaneReplicas > 1 || topology.store === 'embedded-etcd'
-  if (!needsLease) return []
-  if (isRoleDisabled(values)) {
+function checkLeaseAccess({ values, topology, catalog, renderedChart }: RuleContext): readonly RawFinding[] {
+  const replicas = topology.controlPlaneReplicas
+  const needsLease = replicas > 1 || topology.store === 'embedded-etcd'
+  if (needsLease && isRoleDisabled(values)) {
     const message = t`The chart’s Role is disabled: your own Role must include leases, or no replica can acquire one.`
     const enableRoleFix = fix.toConfirm(t`Enable the Role`, editValue.unset(roleEnabledPath))
     return [{ paths: [roleEnabledPath], message, fix: enableRoleFix }]
   }
 
-  if (!ownRulesOmitLeases(values)) return []
+  const manifests = renderedChart?.manifests ?? []
+  const waitsForLease = needsLease || takesLease(replicas, catalog.chartVersion, manifests)
+  const hasOwnRules = read.list(values, overwriteRulesPath).length > 0
+  if (!waitsForLease || !hasOwnRules || !deniesLeadership(manifests)) return []
   const message = t`Your rules for the Role do not include leases, so no replica can acquire one.`
   return [{ paths: [overwriteRulesPath], message, stops: 'workloads' }]
 }

@@ -7,7 +7,7 @@ import {
   isClusterWideGrant,
   isPermissionGranted,
   readRbacRuleList,
-} from '../../../cluster/needs/rbac-grants.ts'
+} from '../../../cluster/topology/rbac-grants.ts'
 import { omitLocalMappings } from '../../../cluster/needs/permissions.ts'
 import { alwaysListedResources, findSyncDirection } from './synced-resources.ts'
 

@@ -5,7 +5,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { buildAddHostManifestEdit, editValue, fix, buildManifestReplacementEdit } from '../../engine/fixes.ts'
 import { findBlockedSync, findMissingRbacRules } from './missing-permissions.ts'
-import { readRbacRuleList } from '../../../cluster/needs/rbac-grants.ts'
+import { readRbacRuleList } from '../../../cluster/topology/rbac-grants.ts'
 import {
   listMissingExportRoles,
   type MissingExportRole,

@@ -116,14 +116,15 @@ function pluralizeKind(kind: string): string {
  * The remaining numbers were observed with Kubernetes 1.34.3 and Helm 4.2.0.
  */
 function countRuntimeObjects(context: RuleContext): Readonly<Record<string, number>> {
-  const { topology, catalog, values } = context
+  const { topology, catalog, values, renderedChart } = context
   const dnsLocation = getDnsLocation(values)
   const hostRootCertificates = 1
   // CoreDNS mounts its configuration and the root certificate of the virtual cluster.
   const corednsConfigMaps = dnsLocation === 'pods' ? 2 : 0
   const defaultServiceAccounts = 1
   const dnsServices = dnsLocation === 'none' ? 0 : 1
-  const leaderLeases = takesLease(topology.controlPlaneReplicas, catalog.chartVersion, values) ? 1 : 0
+  const manifests = renderedChart?.manifests ?? []
+  const leaderLeases = takesLease(topology.controlPlaneReplicas, catalog.chartVersion, manifests) ? 1 : 0
   return {
     secrets: countRuntimeSecrets(context),
     configmaps: hostRootCertificates + corednsConfigMaps,

@@ -33,7 +33,7 @@ ha-probes-off:
 ha-role-disabled:
   - [{embedded: true, rbac.role.enabled: false}, {is: info, at: rbac.role.enabled, fixes: [{rbac: ~}]}]
   - [{<<: *ha, rbac.role.overwriteRules: [{resources: [pods]}]}, {is: warning, at: rbac.role.overwriteRules, fixes: []}]
-  - [{<<: *ha, rbac.role.overwriteRules: [{resources: [pods]}, {resources: [leases]}]}]
+  - [{<<: *ha, rbac.role.overwriteRules: [{resources: [pods]}, {apiGroups: [coordination.k8s.io], resources: [leases], verbs: ['*']}]}]
   - [{rbac.role.enabled: false}]
 ha-sqlite-replicas:
   - - {replicas: 2}

@@ -8,7 +8,7 @@ import { read } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RawFinding, RuleContext } from '../../engine/rule.ts'
 import { renderRbacGrants } from '../isolation/missing-permissions.ts'
-import { isPermissionGranted } from '../../../cluster/needs/rbac-grants.ts'
+import { isPermissionGranted } from '../../../cluster/topology/rbac-grants.ts'
 
 // The checks of the rule `backup-job-broken` that ask whether the job can get a snapshot of the store.
 

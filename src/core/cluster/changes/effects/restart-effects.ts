@@ -106,8 +106,8 @@ function hasReplicas(workload: Workload | null): workload is Workload {
   return countWorkloadReplicas(workload) !== 0
 }
 
-function skipsElection({ catalog, effectiveValues }: RenderedRelease, workload: Workload | null): boolean {
-  return workload?.replicas === 1 && !takesLease(1, catalog.chartVersion, effectiveValues)
+function skipsElection({ catalog, manifests }: RenderedRelease, workload: Workload | null): boolean {
+  return workload?.replicas === 1 && !takesLease(1, catalog.chartVersion, manifests)
 }
 
 /** Two syncers may be active at once if a pod that skips the election runs next to another pod. */
