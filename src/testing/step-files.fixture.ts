@@ -65,12 +65,14 @@ const memory = 'controlPlane.statefulSet.resources.limits.memory'
 export const envPath = toPath('controlPlane.statefulSet.env')
 
 /** The password stands within three lines of the settings that change. */
-export function buildRunningValues(hasSecret: boolean, isOld: boolean): JsonObject {
+export function buildRunningValues(hasSecret: boolean, change: keyof typeof changes = 'plain'): JsonObject {
   const claim = { volumeClaim: { storageClass: 'hdd' } }
   const deploy = { enabled: true, statefulSet: { highAvailability: { replicas: 4 }, persistence: claim } }
   const env = [hasSecret ? { name: 'DB_PASSWORD', value: password } : { name: 'TZ', value: 'UTC' }]
   const statefulSet = { resources: { limits: { memory: '3Gi' } }, env }
-  return isOld
+  // Its backup stops the control plane, so the full plan pauses Argo CD, and the short one does not.
+  if (change === 'plain on SQLite') return { controlPlane: { statefulSet } }
+  return change === 'minors'
     ? { controlPlane: { statefulSet }, sleepMode: { enabled: false } }
     : { controlPlane: { backingStore: { etcd: { deploy } }, statefulSet } }
 }
@@ -78,6 +80,7 @@ export function buildRunningValues(hasSecret: boolean, isOld: boolean): JsonObje
 export const members = set(`${etcd}.highAvailability.replicas`, 3)
 export const changes = {
   plain: { edits: [set(memory, '5Gi')] },
+  'plain on SQLite': { edits: [set(memory, '5Gi')] },
   minors: { edits: [set(memory, '5Gi')], chart: '0.34' },
   rebuild: { edits: [members] },
   'rebuild+other': {

@@ -39,7 +39,7 @@ async function startPlan(request: StepFileCase) {
   const { installer, change, secret } = request
   const isJump = change === 'minors'
   const version = isJump ? '0.31.0' : '0.37.7'
-  const running = buildRunningValues(secret === 'secret', isJump)
+  const running = buildRunningValues(secret === 'secret', change)
   const wanted = changes[change].edits.reduce(applyEditToValues, running)
   const toText = (values: JsonObject) => filesByInstaller[installer](dumpYaml(values), version).text
   const files = { old: toText(running), new: toText(wanted) }
@@ -81,7 +81,7 @@ test.each(sample(isRebuild))(
   },
 )
 
-test.each(sample(({ change }) => change === 'plain'))(
+test.each(sample(({ change }) => change.startsWith('plain')))(
   'the last check expects the last file: $installer, $secret',
   async (request) => {
     const { plan, run, wanted, version } = await startPlan(request)
@@ -108,6 +108,7 @@ test.each(sample(isRefused))(
 )
 
 const memory = (limit: string) => `controlPlane: {statefulSet: {resources: {limits: {memory: ${limit}}}}}\n`
+const toTerraform = (values: string) => filesByInstaller.terraform(values, '0.37.7').text
 const toApplication = (values: string, version = '0.37.7') =>
   filesByInstaller['argo-cd'](values, version).text
 
@@ -131,6 +132,19 @@ test.each<[string, (values: string) => string, string[]?]>([
         '0.37.7',
       ).text,
   ],
+  [
+    'a sensitive value',
+    (values) =>
+      toTerraform(values).replace(
+        '  atomic',
+        '  set_sensitive = [{name = "telemetry.machineID", value = "moon"}]\n$&',
+      ),
+  ],
+  [
+    'a variable with a default',
+    (values) => `variable "v" { default = "0.37.7" }\n${toTerraform(values).replace('"0.37.7"', 'var.v')}`,
+  ],
+  ['a guessed version', (values) => values, ['--installer', 'argo-cd', '--from-chart', '0.37']],
   ['a wrapper chart', (values) => `vcluster:\n  ${values}`],
   ['two values files', (values) => values, ['--to', 'new']],
   ['the vCluster CLI', (values) => values, ['--installer', 'vcluster']],
@@ -150,7 +164,7 @@ test.each([
   ['argo-cd', false],
   ['flux', true],
 ] as const)('another class of etcd has one cure under %s', async (installer, namesSecondCluster) => {
-  const text = filesByInstaller[installer](dumpYaml(buildRunningValues(false, false)), '0.37.7').text
+  const text = filesByInstaller[installer](dumpYaml(buildRunningValues(false)), '0.37.7').text
   const files = { old: text, new: text.replace('hdd', 'ssd') }
   for (const format of ['text', 'markdown']) {
     const { out } = await tryRun(['plan', '--from', 'old', '--to', 'new', '-o', format], files)
@@ -160,7 +174,7 @@ test.each([
 })
 
 test('a rebuild in Markdown names the command that prints its way back', async () => {
-  const text = toApplication(dumpYaml(buildRunningValues(false, false)))
+  const text = toApplication(dumpYaml(buildRunningValues(false)))
   const files = { old: text, new: text.replace('hdd', 'ssd') }
   const sides = ['--from', 'old', '--to', 'new']
   const { out } = await tryRun(['plan', ...sides, '--rebuild-etcd', '-o', 'markdown'], files)

@@ -60,6 +60,20 @@ export function buildUnconditionalPauseSteps(input: PlanInput): PauseAndResumeSt
   return { pauseStep: buildPauseStep(input, controls), resumeStep: buildResumeStep(input, controls) }
 }
 
+/** Marks the upgrades that come between a pause and its end, in the steps that the user follows. */
+export function markPausedUpgrades(
+  input: PlanInput,
+  upgrades: readonly PlannedUpgrade[],
+  steps: readonly PlanStep[],
+): readonly PlannedUpgrade[] {
+  const pauseSteps = steps.filter(({ id }) => id.startsWith('automation-off'))
+  return upgrades.map((upgrade) =>
+    pauseSteps.some(({ isOptional }) => isOptional === upgrade.isOptional)
+      ? { ...upgrade, pausedInstaller: getInstallerForCommands(input) }
+      : upgrade,
+  )
+}
+
 /** Checks whether a step makes a change in the cluster that a sync would undo. */
 function isStepUndoneBySync({ blocks }: PlanStep): boolean {
   return isUndoneByGitOps({ programCalls: listProgramCalls(blocks) })

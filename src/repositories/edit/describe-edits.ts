@@ -23,6 +23,7 @@ import type { ImportedCluster } from '../import/imported-cluster.ts'
 import { type Hunk, computeHunks } from './report/diff-hunks.ts'
 import type { ChangedFile } from './report/markdown.ts'
 import type { EditObstacle } from './choose-edits.ts'
+import type { ClusterEditTask } from './edit-task.ts'
 import { findSettingLocation, findVersionLocation } from './instruction-locations.ts'
 import { findVersionLine } from './line-edits.ts'
 import type { BlockedEditTask } from './write-back.ts'
@@ -249,4 +250,27 @@ export const listValueInstructions = (
   before: JsonObject,
   after: JsonObject,
   pathPrefix: Path = [],
-): readonly string[] => diffValues(before, after).map((change) => describeChange(change, pathPrefix))
+): readonly string[] => {
+  const changes = diffValues(before, after)
+  return [
+    ...changes.map((change) => describeChange(change, pathPrefix)),
+    ...listEmptiedSections(changes, after).map((path) => describeEmptiedSection([...pathPrefix, ...path])),
+  ]
+}
+
+/** A key that is left without settings is null, which deletes its defaults, or which the chart rejects. */
+export function listEmptiedSections(changes: readonly PathChange[], newValues: JsonObject): readonly Path[] {
+  const sections = changes.flatMap(({ path, after }) => {
+    const length =
+      path.findIndex((_, index) => getAtPath(newValues, path.slice(0, index + 1)) === undefined) + 1
+    return after === undefined && length > 0 && length < path.length ? [path.slice(0, length)] : []
+  })
+  return [...new Map(sections.map((path) => [formatPath(path), path])).values()]
+}
+
+const describeEmptiedSection = (path: Path): string => t`Remove ${formatPath(path)}, which is then empty.`
+
+export const listInstructionsForEmptiedSections = ({ cluster, changes, newOverrides }: ClusterEditTask) =>
+  listEmptiedSections(changes, newOverrides).map((path) =>
+    describeEmptiedSection([...findClusterPathPrefix(cluster), ...path]),
+  )
