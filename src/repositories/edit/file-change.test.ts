@@ -117,3 +117,25 @@ test('a change of values for all keeps the version of each, and has the short pl
   expect(steps.map(({ id }) => id)).toContain('verify')
   expect(isPasted).toBe(false)
 })
+
+test.each([
+  ['a short plan', '', false],
+  [
+    'another plan',
+    '        controlPlane: {statefulSet: {persistence: {volumeClaim: {enabled: false}}}}\n',
+    true,
+  ],
+])('beside a relative with %s, the file is paused as the steps say', async (_, values, isPaused) => {
+  const automated = '  syncPolicy:\n    automated: {selfHeal: true}\n'
+  const own = (name: string, start: string) =>
+    application(
+      name,
+      `    helm:\n      valuesObject:\n        logging: {encoding: json}\n${start}${automated}`,
+    )
+  const texts = { 'a.yaml': `${own('red', '')}---\n${own('blue', values)}` }
+  const { steps, patches } = await changeRed(texts, logText, true)
+  expect(JSON.stringify(steps).includes('automation-off')).toBe(isPaused)
+  expect(patches[0]?.files?.map(({ after }) => after.split('---')[0].includes('automated'))).toEqual([
+    !isPaused,
+  ])
+})

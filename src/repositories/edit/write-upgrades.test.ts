@@ -89,13 +89,14 @@ test('a line of a text that looks like a comment is a real change', async () => 
 })
 
 test('each manual edit is ordered once, also one that takes an earlier edit back', async () => {
-  const text = `${writeRelease('a')}    password: Xk93jfQp2Lw8Zr\n`
+  const password = 'Xk93jfQp2Lw8Zr'
+  const text = `${writeRelease('a')}    password: ${password}\n`
   const files = filesOf({ 'apps/red.yaml': text })
   const [cluster] = await listClustersInFiles(files)
   assert(cluster)
-  const upgrades = ['b', 'b', 'a'].map((encoding, index) => ({
+  const upgrades = [logs('b'), logs('b'), logs('a'), {}].map((values, index) => ({
     id: `${index}`,
-    to: { ...planInput.newRelease, overrides: { ...cluster.importedRelease.values, ...logs(encoding) } },
+    to: { ...planInput.newRelease, overrides: { ...values, password } },
     targetVersionLabel: '',
   }))
   const { patchesByUpgradeId } = await writeUpgrades(
@@ -110,5 +111,6 @@ test('each manual edit is ordered once, also one that takes an earlier edit back
       'There is no patch, because it would show a secret.',
     ],
     ['2', 'apps/red.yaml:8: Set logging.encoding to "a".'],
+    ['3', 'apps/red.yaml:8: Remove logging.encoding.', 'Remove logging, which is then empty.'],
   ])
 })
