@@ -66,7 +66,19 @@ test('a parameter that returns to its default is to be removed', async () => {
     application(`      parameters: [{name: logging.encoding, value: ${value}}]\n`)
   const files = { 'a.yaml': withEncoding('json'), 'b.yaml': withEncoding('console') }
   const { err } = await tryRun('plan --from a.yaml --to b.yaml --values=0.31'.split(' '), files)
-  expect(err).toContain('by hand: remove logging.encoding.')
+  expect(err).toContain('by hand: remove logging.encoding, remove logging.')
+})
+
+test('a section stays while it has a default that the user has written', async () => {
+  const kept = '{name: sync.toHost.pods.enabled, value: "true"}'
+  const files = {
+    'a.yaml': application(
+      `      parameters: [${kept}, {name: sync.toHost.ingresses.enabled, value: "true"}]\n`,
+    ),
+    'b.yaml': application(`      parameters: [${kept}]\n`),
+  }
+  const { err } = await tryRun('plan --from a.yaml --to b.yaml --values=0.31'.split(' '), files)
+  expect(err).toContain('by hand: remove sync.toHost.ingresses.enabled, remove sync.toHost.ingresses.')
 })
 
 test.each([
