@@ -29,6 +29,7 @@ export {
 } from './versions/header-version.ts'
 export { findTargetAndCompatibleMinors } from './versions/minors.ts'
 export { migrateSettingsToTargetMinor } from './versions/move-settings.ts'
+export { removeAtomic } from './write-back/remove-atomic.ts'
 export { updateInstallerFile, type UpdatedInstallerFile } from './write-back/rewrite.ts'
 export {
   createEncodingFailure,

@@ -1,4 +1,5 @@
 import { assert, expect, test } from 'vitest'
+import { parse } from 'yaml'
 import { applyEditToValues, getAtPath, type JsonObject } from '../../core/index.ts'
 import { dumpYaml } from '../../core/text/values/write-yaml.ts'
 import { importFileText } from '../../import/index.ts'
@@ -143,6 +144,19 @@ test.each<[string, (values: string) => string, string[]?]>([
   [
     'a variable with a default',
     (values) => `variable "v" { default = "0.37.7" }\n${toTerraform(values).replace('"0.37.7"', 'var.v')}`,
+  ],
+  [
+    'the template of a generator',
+    (values) =>
+      JSON.stringify({
+        apiVersion: 'argoproj.io/v1alpha1',
+        kind: 'ApplicationSet',
+        metadata: { name: 'all' },
+        spec: {
+          generators: [{ list: { elements: [{}], template: {} } }],
+          template: parse(toApplication(values)),
+        },
+      }),
   ],
   ['a guessed version', (values) => values, ['--installer', 'argo-cd', '--from-chart', '0.37']],
   ['a wrapper chart', (values) => `vcluster:\n  ${values}`],

@@ -135,7 +135,7 @@ test.each([
   const texts = { 'a.yaml': `${own('red', '')}---\n${own('blue', values)}` }
   const { steps, patches } = await changeRed(texts, logText, true)
   expect(JSON.stringify(steps).includes('automation-off')).toBe(isPaused)
-  expect(patches[0]?.files?.map(({ after }) => after.split('---')[0].includes('automated'))).toEqual([
+  expect(patches[0]?.files?.map(({ after }) => after.split('---')[0]?.includes('automated'))).toEqual([
     !isPaused,
   ])
 })

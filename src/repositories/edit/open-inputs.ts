@@ -1,3 +1,4 @@
+import { readValues } from '../../core/index.ts'
 import type { ImportedRelease } from '../../import/index.ts'
 
 /** Checks whether the installer may get secrets, other values or another chart than we have read. */
@@ -8,10 +9,13 @@ export const hasOpenInputs = (release: ImportedRelease): boolean =>
   hasOpenDefinition(release)
 
 function hasOpenDefinition({ definition, installer }: ImportedRelease): boolean {
-  // Each run of Terraform may override the default of a variable.
-  if (definition?.format === 'hcl')
-    return /"set_(?:sensitive|wo)"|\b(?:var|local)\./.test(JSON.stringify(definition.body))
+  if (definition?.format === 'hcl') {
+    const body = JSON.stringify(definition.body)
+    // Each run of Terraform may override the default of a variable.
+    return /"set_(?:sensitive|wo)"/.test(body) || (body.includes('${') && /\b(?:var|local)\./.test(body))
+  }
   // An ApplicationSet that is read alone has only its main template, without those of its generators.
-  const text = installer?.owners && definition?.format === 'yaml' ? definition.source.text : ''
-  return (text.match(/\btemplate(?:Patch)?"?:/g) ?? []).length > 1
+  if (!installer?.owners || !definition) return false
+  const object = readValues(definition.source.text)
+  return !object.ok || (JSON.stringify(object.values).match(/"template(?:Patch)?":/g) ?? []).length > 1
 }
