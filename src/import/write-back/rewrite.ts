@@ -30,7 +30,6 @@ export interface UpdatedInstallerFile {
   readonly text: string
   /** The parts that could not be updated, because the file takes them from elsewhere. */
   readonly unwrittenParts: readonly UpdatablePart[]
-  readonly hasValuesFromSecret?: true
 }
 
 interface InstallerFile {
@@ -79,8 +78,7 @@ export async function updateInstallerFile(
     else updatedText = textWithNewVersion
   }
 
-  const result: UpdatedInstallerFile = { text: updatedText, unwrittenParts }
-  return importedRelease.hasValuesFromSecret ? { ...result, hasValuesFromSecret: true } : result
+  return { text: updatedText, unwrittenParts }
 }
 
 async function importInstallerFile(
